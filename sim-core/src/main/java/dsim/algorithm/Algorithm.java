@@ -2,6 +2,7 @@ package dsim.algorithm;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Actor;
@@ -22,6 +23,8 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -46,6 +49,7 @@ public final class Algorithm<C extends Record, M, T> {
 
     private final Builder<C, M, T> parts;
     private final ImmutableList<String> assumptions;
+    private final ImmutableList<Revision> revisions;
     private final ImmutableList<ActionDefinition<?, M>> actions;
     private final ImmutableList<CheckDefinition<C>> checks;
     private final ImmutableList<MetricDefinition> metrics;
@@ -56,6 +60,7 @@ public final class Algorithm<C extends Record, M, T> {
     private Algorithm(Builder<C, M, T> parts) {
         this.parts = parts;
         this.assumptions = parts.assumptions.build();
+        this.revisions = ImmutableList.copyOf(parts.revisions);
         this.actions = parts.actions.build();
         this.checks = parts.checks.build();
         this.metrics = parts.metrics.build();
@@ -120,6 +125,11 @@ public final class Algorithm<C extends Record, M, T> {
 
     public ImmutableList<String> assumptions() {
         return assumptions;
+    }
+
+    /** Its corrections, the oldest first. */
+    public ImmutableList<Revision> revisions() {
+        return revisions;
     }
 
     public ActorFactory<M, T> actor(GroupContext<C> group) {
@@ -231,6 +241,7 @@ public final class Algorithm<C extends Record, M, T> {
         private Supplier<Function<TraceEvent, Optional<String>>> narrator = () -> event -> Optional.empty();
         private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
         private final ImmutableList.Builder<String> assumptions = ImmutableList.builder();
+        private final List<Revision> revisions = new ArrayList<>();
         private final ImmutableList.Builder<ActionDefinition<?, M>> actions = ImmutableList.builder();
         private final ImmutableList.Builder<CheckDefinition<C>> checks = ImmutableList.builder();
         private final ImmutableList.Builder<MetricDefinition> metrics = ImmutableList.builder();
@@ -278,6 +289,23 @@ public final class Algorithm<C extends Record, M, T> {
          */
         public Builder<C, M, T> assumes(String statement) {
             assumptions.add(statement);
+            return this;
+        }
+
+        /**
+         * Declares that a wrong result was corrected, so that {@code replay} can say why an older record differs.
+         *
+         * @param number 2 for the first correction, 3 for the second, and so on
+         * @param correction what is right from now on, in one line without a full stop
+         * @param results the metrics and checks that are computed differently from the same events; none if the events change
+         * @throws IllegalArgumentException if the number is not the next one
+         */
+        public Builder<C, M, T> revision(int number, String correction, String... results) {
+            int next = Revision.FIRST + revisions.size() + 1;
+            if (number != next) {
+                throw new IllegalArgumentException("the next revision of " + name + " is " + next + ", not " + number);
+            }
+            revisions.add(new Revision(number, correction, ImmutableSet.copyOf(results)));
             return this;
         }
 

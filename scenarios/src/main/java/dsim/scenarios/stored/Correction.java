@@ -1,0 +1,56 @@
+package dsim.scenarios.stored;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.algorithm.Revision;
+import dsim.scenarios.model.Scenario;
+import java.util.Map;
+
+/**
+ * A revision that concerns the runs of a scenario.
+ *
+ * @param owner the name of an algorithm, or {@code dsim} for what all algorithms share
+ */
+public record Correction(String owner, Revision revision) {
+
+    private static final String DSIM = "dsim";
+
+    /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
+    private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of();
+
+    /** The current revision numbers of everything that a scenario runs, by owner. */
+    public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
+        return ImmutableMap.copyOf(Maps.transformValues(byOwner(scenario), all -> Revision.FIRST + all.size()));
+    }
+
+    /**
+     * The corrections that were made after a run was stored.
+     *
+     * @param stored the {@link #revisions} at that time; a missing owner had no corrections
+     */
+    public static ImmutableList<Correction> since(Map<String, Integer> stored, Scenario scenario) {
+        return byOwner(scenario).entrySet().stream()
+                .flatMap(owner -> owner.getValue().stream().map(revision -> new Correction(owner.getKey(), revision)))
+                .filter(each -> each.revision.number() > stored.getOrDefault(each.owner, Revision.FIRST))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private static ImmutableMap<String, ImmutableList<Revision>> byOwner(Scenario scenario) {
+        ImmutableMap.Builder<String, ImmutableList<Revision>> owners = ImmutableMap.builder();
+        owners.put(DSIM, OF_DSIM);
+        scenario.algorithms().forEach(algorithm -> owners.put(algorithm.name(), algorithm.revisions()));
+        return owners.buildKeepingLast();
+    }
+
+    /** Whether this correction may change a value although all events are the same. */
+    public boolean explains(Results.Key value) {
+        return revision.results().stream().anyMatch(value::concerns);
+    }
+
+    /** Such as {@code cristian, revision 2: answers to an earlier request are ignored}. */
+    @Override
+    public String toString() {
+        return owner + ", revision " + revision.number() + ": " + revision.correction();
+    }
+}

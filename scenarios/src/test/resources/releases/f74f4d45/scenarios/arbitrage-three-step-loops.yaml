@@ -1,0 +1,26 @@
+scenario: arbitrage-three-step-loops
+format: 1
+question: Datagrams are lost, duplicated and reordered. Does a detector find every planted triangle, and nothing else?
+expected: >
+  Every opportunity that arrives is found at once, because its three quotes are in one datagram. So recall is the share of
+  datagrams that arrive, 95 %, and precision is 100 %. In one run of 300 an opportunity was missed, because one of its quotes
+  was excluded because of an earlier cycle.
+
+seed: 7
+stop: {at: 300s}
+
+network: {latency: 5ms..400ms, loss: 5%, duplicate: 5%, order: any}
+
+nodes:
+  feed: {run: pricefeed, params: {cycle: 3, arbitrage: 40%}}
+  d: {run: arbitrage, count: 3, params: {feed: feed}}
+
+expect:
+  - {always: loops-pay}
+  - {eventually: feed-heard, within: 10s}
+  - {at: end, metric: arbitrage.missed, max: 2}
+  - {at: end, metric: arbitrage.precision, min: 100%}
+  - {at: end, metric: arbitrage.recall, min: 85%}
+  - {at: end, metric: arbitrage.delay, max: 400ms}
+
+measure: [arbitrage.quotes, arbitrage.opportunities]

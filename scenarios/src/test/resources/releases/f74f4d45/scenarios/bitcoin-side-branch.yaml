@@ -1,0 +1,45 @@
+scenario: bitcoin-side-branch
+format: 1
+question: >
+  Eight nodes have a regtest chain up to height 150. A client redirects the coinbase output of block 151, mines the block again and
+  submits it. Do the nodes accept it, and do they keep it when a node with the original chain joins?
+expected: >
+  A coinbase output is not protected by a signature, and the proof of work is valid, so all eight nodes accept the block. The new node
+  has the original block 151 and more blocks on top of it, hence more work: all eight nodes switch to that chain within seconds.
+
+seed: 151
+stop: {at: 1min}
+
+network:
+  latency: 10ms..50ms
+
+nodes:
+  archive:
+    run: bitcoin-peer
+    params: {family: core, network: regtest, short-chain: 151}
+  p:
+    run: bitcoin-peer
+    count: 8
+    params: {family: core, network: regtest, short-chain: 150, links: 2}
+  forger:
+    run: bitcoin-client
+    start: {at: 2s}
+    params:
+      network: regtest
+      peers: [archive]
+      height: 151
+      show: [mined]
+      show-to: p1
+      tx: 0
+  newcomer:
+    run: bitcoin-peer
+    start: {at: 20s}
+    params: {family: core, network: regtest, short-chain: 160, calls: [p1]}
+
+expect:
+  - {sometimes: tampered-taken}
+  - {at: end, metric: tampered.spread, min: 8, max: 8}
+  - {at: end, metric: tampered.left, max: 0}
+  - {at: end, metric: best-blocks, min: 1, max: 1}
+
+measure: [blocks.relayed, hops, tampered.spread, tampered.left]

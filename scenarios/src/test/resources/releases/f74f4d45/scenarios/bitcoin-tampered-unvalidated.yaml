@@ -1,0 +1,20 @@
+scenario: bitcoin-tampered-unvalidated
+format: 1
+question: >
+  The same fifty nodes do not validate blocks. How far does the tampered block spread?
+expected: >
+  The tampered block under the original header has the hash of the original block, so every node accepts it as block 170. The original
+  is then ignored as already known. Validation stops tampered blocks, not the network.
+
+use: bitcoin-tampered-block.yaml
+
+nodes:
+  p:
+    run: bitcoin-peer
+    params: {validates: false}
+
+expect:
+  - {sometimes: tampered-taken}
+  - {eventually: tips-agree, within: 30s}
+  - {at: end, metric: best-blocks, min: 1, max: 1}
+  - {at: end, metric: tampered.spread, min: 50, max: 50}
