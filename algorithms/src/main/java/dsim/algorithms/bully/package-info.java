@@ -1,4 +1,8 @@
-/** Leader election by the Bully algorithm. */
+/**
+ * Leader election by the Bully algorithm.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bully;
 

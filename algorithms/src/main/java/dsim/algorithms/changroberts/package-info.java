@@ -1,4 +1,8 @@
-/** Leader election on a ring by the algorithm of Chang and Roberts. */
+/**
+ * Leader election on a ring by the algorithm of Chang and Roberts.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.changroberts;
 

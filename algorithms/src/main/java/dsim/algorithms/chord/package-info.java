@@ -1,4 +1,8 @@
-/** Chord, a distributed hash table: nodes form a ring of identifiers, and each stores the keys up to its own. */
+/**
+ * Chord, a distributed hash table: nodes form a ring of identifiers, and each stores the keys up to its own.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.chord;
 

@@ -1,4 +1,8 @@
-/** Clock synchronization: the algorithms of Cristian and of Berkeley, simulated and with the programs of a course. */
+/**
+ * Clock synchronization: the algorithms of Cristian and of Berkeley, simulated and with the programs of a course.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.clocks;
 

@@ -1,4 +1,8 @@
-/** Parts that all elections share: identities, electorate, observations, checks and metrics. */
+/**
+ * Parts that all elections share: identities, electorate, observations, checks and metrics.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.election;
 

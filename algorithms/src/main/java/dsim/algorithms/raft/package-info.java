@@ -1,4 +1,8 @@
-/** Replicated logs by the Raft algorithm. */
+/**
+ * Replicated logs by the Raft algorithm.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.raft;
 

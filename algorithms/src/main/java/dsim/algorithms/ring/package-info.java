@@ -1,4 +1,8 @@
-/** Leader election on a ring by the algorithm of the textbooks. */
+/**
+ * Leader election on a ring by the algorithm of the textbooks.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.ring;
 

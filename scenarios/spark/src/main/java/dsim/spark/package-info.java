@@ -1,4 +1,8 @@
-/** Sweeps and hunts on Apache Spark. */
+/**
+ * Sweeps and hunts on Apache Spark.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.spark;
 

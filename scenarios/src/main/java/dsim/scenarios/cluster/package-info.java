@@ -1,4 +1,8 @@
-/** Runs on other machines. Knows the cluster only through {@link dsim.scenarios.cluster.Cluster}. */
+/**
+ * Runs on other machines. Knows the cluster only through {@link dsim.scenarios.cluster.Cluster}.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.cluster;
 

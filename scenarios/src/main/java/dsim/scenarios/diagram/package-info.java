@@ -1,4 +1,8 @@
-/** Collects the events of a run for its space-time diagram. */
+/**
+ * Collects the events of a run for its space-time diagram.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.diagram;
 

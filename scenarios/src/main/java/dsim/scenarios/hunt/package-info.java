@@ -1,4 +1,8 @@
-/** Searches for seeds with which a scenario fails, and for the smallest scenario that fails alike. */
+/**
+ * Searches for seeds with which a scenario fails, and for the smallest scenario that fails alike.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.hunt;
 

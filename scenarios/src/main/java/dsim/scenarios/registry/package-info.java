@@ -1,4 +1,8 @@
-/** The algorithms and scenarios that the service loader finds. */
+/**
+ * The algorithms and scenarios that the service loader finds.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.registry;
 

@@ -1,4 +1,8 @@
-/** Sweeps and other studies: many runs of a scenario with statistics over them. */
+/**
+ * Sweeps and other studies: many runs of a scenario with statistics over them.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.study;
 

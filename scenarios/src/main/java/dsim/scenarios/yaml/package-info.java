@@ -1,4 +1,8 @@
-/** Text to a tree with positions, and diagnostics that point into the text. */
+/**
+ * Text to a tree with positions, and diagnostics that point into the text.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.yaml;
 

@@ -43,8 +43,9 @@ class PublicInterfaceTest {
 
         Stream<Class<?>> types = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dsim").stream()
-                .filter(type -> names.contains(type.getPackageName()) || names.contains(type.getName().replaceAll("\\$.*", "")))
-                .map(JavaClass::reflect);
+                        .filter(type -> names.contains(type.getPackageName())
+                                || names.contains(type.getName().replaceAll("\\$.*", "")))
+                        .map(JavaClass::reflect);
 
         assertKeeps("java.txt", Signatures.of(types));
     }
@@ -59,7 +60,8 @@ class PublicInterfaceTest {
             for (Path folder : packagesBelow(root)) {
                 String name = root.relativize(folder).toString().replaceAll("[/\\\\]", ".");
                 Path info = folder.resolve("package-info.java");
-                boolean isInternal = Files.exists(info) && Files.readString(info).contains("Internal");
+                boolean isInternal =
+                        Files.exists(info) && Files.readString(info).contains("Internal");
                 if (isInternal == names.contains(name)) {
                     wrong.add(name);
                 }
@@ -91,7 +93,8 @@ class PublicInterfaceTest {
         for (HelpIndex.Sort sort : HelpIndex.Sort.values()) {
             for (HelpIndex.Word word : index.words(sort)) {
                 String entry = sort.name().toLowerCase(Locale.ROOT) + " " + word.name();
-                List<String> owners = word.algorithms().isEmpty() ? ImmutableList.of("any scenario") : word.algorithms();
+                List<String> owners =
+                        word.algorithms().isEmpty() ? ImmutableList.of("any scenario") : word.algorithms();
                 owners.forEach(owner -> offered.add(owner, entry));
             }
         }
@@ -107,7 +110,8 @@ class PublicInterfaceTest {
         Listing offered = new Listing();
 
         for (String call : Files.readAllLines(LISTINGS.resolve("calls.txt"))) {
-            Shell.Said said = Shell.in(directory).run(Splitter.on(' ').splitToList(call).toArray(String[]::new));
+            Shell.Said said =
+                    Shell.in(directory).run(Splitter.on(' ').splitToList(call).toArray(String[]::new));
             offered.add(call, "exit " + said.exitCode());
             if (call.endsWith("--json")) {
                 addFields(offered, call, "", json(said.out()));
@@ -139,15 +143,21 @@ class PublicInterfaceTest {
 
     private static List<Path> packagesBelow(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().endsWith(".java")).map(Path::getParent).distinct().toList();
+            return files.filter(file -> file.toString().endsWith(".java"))
+                    .map(Path::getParent)
+                    .distinct()
+                    .toList();
         }
     }
 
     private static void addCommand(Listing listing, String name, CommandLine command) {
         for (OptionSpec option : command.getCommandSpec().options()) {
-            Stream.of(option.names()).forEach(each -> listing.add(name, each + (option.arity().max() > 0 ? " VALUE" : "")));
+            Stream.of(option.names())
+                    .forEach(each -> listing.add(name, each + (option.arity().max() > 0 ? " VALUE" : "")));
         }
-        command.getCommandSpec().positionalParameters().forEach(each -> listing.add(name, "argument " + each.index().min()));
+        command.getCommandSpec()
+                .positionalParameters()
+                .forEach(each -> listing.add(name, "argument " + each.index().min()));
         command.getSubcommands().forEach((word, below) -> addCommand(listing, name + " " + word, below));
     }
 

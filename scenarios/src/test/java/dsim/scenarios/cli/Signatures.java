@@ -25,7 +25,8 @@ final class Signatures {
         Listing listing = new Listing();
         types.filter(Signatures::isVisible)
                 .forEach(type -> Stream.concat(declaration(type), members(type))
-                        .forEach(entry -> listing.add(type.getName(), WELL_KNOWN.matcher(entry).replaceAll(""))));
+                        .forEach(entry -> listing.add(
+                                type.getName(), WELL_KNOWN.matcher(entry).replaceAll(""))));
         return listing;
     }
 
@@ -40,7 +41,8 @@ final class Signatures {
             // One entry, since a further abstract method breaks the implementations of users.
             entries.add("is implemented with "
                     + Stream.of(type.getMethods())
-                            .filter(method -> Modifier.isAbstract(method.getModifiers()) && method.getDefaultValue() == null)
+                            .filter(method ->
+                                    Modifier.isAbstract(method.getModifiers()) && method.getDefaultValue() == null)
                             .map(Method::getName)
                             .sorted()
                             .toList());
@@ -50,13 +52,15 @@ final class Signatures {
 
     private static boolean isDirectlyBelow(Class<?> type, Class<?> above) {
         return above != Object.class
-                && (above == type.getSuperclass() || List.of(type.getInterfaces()).contains(above));
+                && (above == type.getSuperclass()
+                        || List.of(type.getInterfaces()).contains(above));
     }
 
     private static Stream<String> members(Class<?> type) {
         Stream<Member> inherited = supertypes(type)
                 .filter(Signatures::isOwn)
-                .flatMap(each -> Stream.concat(Stream.of(each.getDeclaredFields()), Stream.of(each.getDeclaredMethods())));
+                .flatMap(each ->
+                        Stream.concat(Stream.of(each.getDeclaredFields()), Stream.of(each.getDeclaredMethods())));
         return Stream.concat(Stream.of(type.getDeclaredConstructors()), inherited)
                 .filter(member -> isVisible(member.getModifiers()) && !member.isSynthetic())
                 .map(Signatures::signature)
@@ -74,7 +78,9 @@ final class Signatures {
     private static String call(Executable code) {
         Type[] thrown = code.getGenericExceptionTypes();
         return variables(code.getTypeParameters())
-                + (code instanceof Method method ? method.getGenericReturnType().getTypeName() + " " + method.getName() : "new")
+                + (code instanceof Method method
+                        ? method.getGenericReturnType().getTypeName() + " " + method.getName()
+                        : "new")
                 + "(" + names(code.getGenericParameterTypes()) + (code.isVarArgs() ? "...)" : ")")
                 + (thrown.length == 0 ? "" : " throws " + names(thrown));
     }
@@ -83,7 +89,8 @@ final class Signatures {
         return variables.length == 0
                 ? ""
                 : Stream.of(variables)
-                        .map(each -> each + (" extends " + names(each.getBounds())).replace(" extends java.lang.Object", ""))
+                        .map(each ->
+                                each + (" extends " + names(each.getBounds())).replace(" extends java.lang.Object", ""))
                         .collect(Collectors.joining(", ", "<", "> "));
     }
 

@@ -1,4 +1,8 @@
-/** The queue of pending events. */
+/**
+ * The queue of pending events.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.sim.queue;
 

@@ -1,4 +1,8 @@
-/** Blocks and transactions as values, and their encoding. Pure functions. */
+/**
+ * Blocks and transactions as values, and their encoding. Pure functions.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bitcoin.chain;
 

@@ -1,4 +1,8 @@
-/** The client: fetches a block from full nodes and submits tampered versions of it. */
+/**
+ * The client: fetches a block from full nodes and submits tampered versions of it.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bitcoin.client;
 

@@ -1,4 +1,8 @@
-/** Cryptography that the JDK does not provide: RIPEMD-160 and the curve secp256k1, by Bouncy Castle. */
+/**
+ * Cryptography that the JDK does not provide: RIPEMD-160 and the curve secp256k1, by Bouncy Castle.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bitcoin.crypto;
 

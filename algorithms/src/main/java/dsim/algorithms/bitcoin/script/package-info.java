@@ -1,4 +1,8 @@
-/** Scripts: types, addresses and execution. Pure functions. */
+/**
+ * Scripts: types, addresses and execution. Pure functions.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bitcoin.script;
 

@@ -1,4 +1,8 @@
-/** The consensus rules of blocks. Pure functions. */
+/**
+ * The consensus rules of blocks. Pure functions.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bitcoin.validation;
 

@@ -1,4 +1,8 @@
-/** Messages between Bitcoin nodes and their encoding. */
+/**
+ * Messages between Bitcoin nodes and their encoding.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.bitcoin.wire;
 

@@ -1,4 +1,8 @@
-/** Chord nodes: the members of a ring and their repairs. */
+/**
+ * Chord nodes: the members of a ring and their repairs.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.chord.node;
 

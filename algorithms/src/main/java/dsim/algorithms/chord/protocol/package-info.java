@@ -1,4 +1,8 @@
-/** Identifiers, messages and observations of Chord. */
+/**
+ * Identifiers, messages and observations of Chord.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.chord.protocol;
 

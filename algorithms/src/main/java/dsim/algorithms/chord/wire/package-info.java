@@ -1,4 +1,8 @@
-/** How the messages of Chord travel: in records of this program, or as published programs of the course write them. */
+/**
+ * How the messages of Chord travel: in records of this program, or as published programs of the course write them.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.chord.wire;
 

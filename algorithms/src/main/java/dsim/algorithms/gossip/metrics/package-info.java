@@ -1,4 +1,8 @@
-/** Checks and metrics of a gossip network, computed from observations: {@link dsim.algorithms.gossip.metrics.GossipMetrics}. */
+/**
+ * Checks and metrics of a gossip network, computed from observations: {@link dsim.algorithms.gossip.metrics.GossipMetrics}.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.gossip.metrics;
 

@@ -1,4 +1,8 @@
-/** The files of a torrent on disk. */
+/**
+ * The files of a torrent on disk.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.torrent.disk;
 

@@ -1,4 +1,8 @@
-/** The actors of file distribution among peers: the peer and its tracker. */
+/**
+ * The actors of file distribution among peers: the peer and its tracker.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.algorithms.torrent.swarm;
 

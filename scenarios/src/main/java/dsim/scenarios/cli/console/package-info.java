@@ -1,4 +1,8 @@
-/** Output, progress, exit codes and interruption of commands. */
+/**
+ * Output, progress, exit codes and interruption of commands.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.cli.console;
 

@@ -1,4 +1,8 @@
-/** Commands that run nodes on real sockets. */
+/**
+ * Commands that run nodes on real sockets.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.cli.live;
 

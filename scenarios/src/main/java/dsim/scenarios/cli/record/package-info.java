@@ -1,4 +1,8 @@
-/** Records of runs: reading, replaying and checking them. */
+/**
+ * Records of runs: reading, replaying and checking them.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.cli.record;
 
