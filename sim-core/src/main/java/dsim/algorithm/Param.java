@@ -72,6 +72,9 @@ public @interface Param {
     /** Live: whether the command line names a file that holds the value. */
     boolean file() default false;
 
+    /** Whether help and lists leave the parameter out. It is read like any other. */
+    boolean hidden() default false;
+
     /** How a number is written. */
     enum Unit {
         /** A plain number. */

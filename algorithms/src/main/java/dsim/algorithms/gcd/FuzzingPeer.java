@@ -88,7 +88,7 @@ public final class FuzzingPeer implements Actor<RawMessage, FuzzingPeer.Timer> {
 
     private void join() {
         Pickled who = Pickled.tuple(GroupValues.id(self), GroupValues.address(context.self()));
-        context.send(gcd, new RawMessage(pickle(Pickled.tuple(Pickled.of(format.dialect().join), who))));
+        context.send(gcd, new RawMessage(pickle(Pickled.tuple(Pickled.of(format.join()), who))));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class Gcd implements AlgorithmProvider {
                         "Runs a Group Coordinator Daemon (labs 1 and 2), with members on request",
                         mode -> mode.port(config -> PORT)
                                 .sampleRequest(config ->
-                                        sample(config.format(), config.format().dialect().join))
+                                        sample(config.format(), config.format().join()))
                                 .flag("any-host", "hosts=any", "accepts members on other hosts")
                                 .options(LiveServer.class)
                                 .scenario(LiveServer::scenario))
@@ -74,7 +74,7 @@ public final class Gcd implements AlgorithmProvider {
                         "member",
                         "Runs a group member that answers greetings (lab 1)",
                         mode -> mode.sampleRequest(config ->
-                                        sample(config.format(), config.format().dialect().hello))
+                                        sample(config.format(), config.format().hello()))
                                 .alias("slow", "answers-after")
                                 .flag("hang", "answers-after=never", "never answers"))
                 .build();

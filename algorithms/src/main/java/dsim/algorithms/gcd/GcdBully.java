@@ -137,7 +137,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         this.context = context;
         this.leader = new KnownLeader(self, context);
         this.timer = new PendingTimer<>(context);
-        this.shapes = new PeerShapes(config.format().dialect());
+        this.shapes = new PeerShapes(config.format());
     }
 
     static ActorFactory<GroupMessage, Timer> factory(

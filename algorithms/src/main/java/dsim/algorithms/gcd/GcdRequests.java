@@ -35,7 +35,7 @@ final class GcdRequests {
         if (!isLabOne) {
             return join(request, rules);
         }
-        return request.equals(Pickled.of(rules.format().dialect().join))
+        return request.equals(Pickled.of(rules.format().join()))
                 ? new ListRequest()
                 : refusal("Unexpected message: " + PythonText.str(request));
     }
@@ -44,7 +44,7 @@ final class GcdRequests {
         Optional<ImmutableList<Pickled>> message = unpacked(request);
         if (message.isEmpty()) {
             return refusal("Malformed message");
-        } else if (!message.get().get(0).equals(Pickled.of(rules.format().dialect().join))) {
+        } else if (!message.get().get(0).equals(Pickled.of(rules.format().join()))) {
             return refusal("Unexpected message: " + PythonText.str(message.get().get(0)));
         }
         Optional<ImmutableList<Pickled>> data = unpacked(message.get().get(1));

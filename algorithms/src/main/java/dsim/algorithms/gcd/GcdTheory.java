@@ -28,7 +28,7 @@ public final class GcdTheory {
                 || run.has(Fault.class)
                 || run.config().unheard() > 0
                 || run.config().feign()
-                || run.config().format().dialect().otherAsking.isPresent()) {
+                || run.config().format().otherAsking().isPresent()) {
             return ImmutableList.of();
         }
         return ImmutableList.of(

@@ -86,11 +86,10 @@ final class GroupCodec implements Codec<GroupMessage> {
 
     private Pickled value(GroupMessage message) {
         if (message instanceof ListRequest) {
-            return Pickled.of(format.dialect().join);
+            return Pickled.of(format.join());
         } else if (message instanceof Join join) {
             return message(
-                    format.dialect().join,
-                    Pickled.tuple(GroupValues.id(join.id()), GroupValues.address(join.listener())));
+                    format.join(), Pickled.tuple(GroupValues.id(join.id()), GroupValues.address(join.listener())));
         } else if (message instanceof Addresses addresses) {
             return GroupValues.addresses(addresses.members());
         } else if (message instanceof Members members) {
@@ -98,7 +97,7 @@ final class GroupCodec implements Codec<GroupMessage> {
         } else if (message instanceof Reply sentence) {
             return Pickled.of(sentence.text());
         } else if (message instanceof Hello) {
-            return Pickled.of(format.dialect().hello);
+            return Pickled.of(format.hello());
         } else if (message instanceof Greeting greeting) {
             return message("OK", Pickled.of(greeting.text()));
         } else if (message instanceof Election election) {
@@ -108,9 +107,9 @@ final class GroupCodec implements Codec<GroupMessage> {
         } else if (message instanceof Coordinator coordinator) {
             return coordinator(coordinator);
         } else if (message instanceof Probe) {
-            return message("PROBE", Pickled.none());
+            return message(format.probe(), Pickled.none());
         } else if (message instanceof ProbeAnswer) {
-            return Pickled.of(format.dialect().ok);
+            return Pickled.of(format.ok());
         }
         throw new IllegalArgumentException("never sent: " + message);
     }
@@ -124,9 +123,9 @@ final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled election(Election election) {
-        String verb = format.dialect().election;
+        String verb = format.election();
         Pickled members = GroupValues.members(election.members());
-        return switch (election.shape().orElse(format.dialect().asking)) {
+        return switch (format.asking(election.shape())) {
             case MEMBERS -> message(verb, members);
             case WRAPPED -> message(verb, Pickled.tuple(id(election.from()), members));
             case TRIPLE -> Pickled.tuple(Pickled.of(verb), id(election.from()), members);
@@ -137,8 +136,8 @@ final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled ok(Ok ok) {
-        String verb = format.dialect().ok;
-        return switch (ok.shape().orElse(format.dialect().answering)) {
+        String verb = format.ok();
+        return switch (format.answering(ok.shape())) {
             case TEXT -> Pickled.of(verb);
             case MEMBERS -> message(verb, GroupValues.members(ok.members()));
             case NOTHING -> message(verb, Pickled.none());
@@ -148,11 +147,11 @@ final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled coordinator(Coordinator coordinator) {
-        String verb = format.dialect().coordinator;
+        String verb = format.coordinator();
         Pickled leader = id(coordinator.leader());
         Pickled members = GroupValues.members(coordinator.members());
         Address address = coordinator.leader().map(coordinator.members()::get).orElse(self);
-        return switch (coordinator.shape().orElse(format.dialect().announcing)) {
+        return switch (format.announcing(coordinator.shape())) {
             case MEMBERS -> message(verb, members);
             case IDENTITY -> message(verb, leader);
             case LEADER ->
@@ -211,7 +210,7 @@ final class GroupCodec implements Codec<GroupMessage> {
         return switch (transport.listener()) {
             case GCD -> GcdRequests.read(value, transport.rules().orElseThrow());
             case MEMBER ->
-                value.equals(Pickled.of(format.dialect().hello))
+                value.equals(Pickled.of(format.hello()))
                         ? new Hello()
                         : new InvalidRequest(new Reply("Unexpected message: " + PythonText.str(value), true));
             case PEER -> PeerMessages.question(value, format);
@@ -227,7 +226,7 @@ final class GroupCodec implements Codec<GroupMessage> {
                 return new Members(members);
             }
         } else if (question instanceof Election || question instanceof Probe) {
-            Optional<Ok> ok = PeerMessages.ok(value);
+            Optional<Ok> ok = PeerMessages.ok(value, format);
             if (ok.isPresent()) {
                 return question instanceof Probe ? new ProbeAnswer() : ok.get();
             }

@@ -9,7 +9,63 @@ public record MessageFormat(
         Dialect dialect,
 
         @Param(value = "pickle protocol of sent messages", byDefault = "4", min = "2", max = "5")
-        int pickle) {
+        int pickle,
+
+        DialectOverrides overrides) {
+
+    /** The format of a dialect as published. */
+    public MessageFormat(Dialect dialect, int pickle) {
+        this(dialect, pickle, DialectOverrides.NONE);
+    }
+
+    String join() {
+        return overrides.joinVerb().orElse(dialect.join);
+    }
+
+    String hello() {
+        return overrides.helloVerb().orElse(dialect.hello);
+    }
+
+    String election() {
+        return overrides.electionVerb().orElse(dialect.election);
+    }
+
+    String ok() {
+        return overrides.okVerb().orElse(dialect.ok);
+    }
+
+    String coordinator() {
+        return overrides.coordinatorVerb().orElse(dialect.coordinator);
+    }
+
+    String probe() {
+        return overrides.probeVerb().orElse("PROBE");
+    }
+
+    /** The shape of an election to a peer, whose own shape may be known. */
+    Asking asking(Optional<Asking> ofPeer) {
+        return overrides.asking().orElse(ofPeer.orElse(dialect.asking));
+    }
+
+    /** The shape of an answer to a peer, whose own shape may be known. */
+    Answering answering(Optional<Answering> ofPeer) {
+        return overrides.answering().orElse(ofPeer.orElse(dialect.answering));
+    }
+
+    /** The shape of an announcement to a peer, whose own shape may be known. */
+    Announcing announcing(Optional<Announcing> ofPeer) {
+        return overrides.announcing().orElse(ofPeer.orElse(dialect.announcing));
+    }
+
+    /** The second shape of elections, for peers that do not answer the first. */
+    Optional<Asking> otherAsking() {
+        return overrides.asking().isPresent() ? Optional.empty() : dialect.otherAsking;
+    }
+
+    /** The second shape of announcements, for peers of which nothing is known. */
+    Optional<Announcing> otherAnnouncing() {
+        return overrides.announcing().isPresent() ? Optional.empty() : dialect.asking.announcing;
+    }
 
     /** The content of an election message. Programs that use one of the unusual shapes expect answers in a similar one. */
     public enum Asking {

@@ -25,6 +25,7 @@ final class PeerMessages {
     private static final ImmutableList<String> OK = ImmutableList.of("OK", "OKAY", "GOT_IT");
     private static final ImmutableList<String> COORDINATOR =
             ImmutableList.of("COORDINATOR", "COORDINATE", "I_AM_LEADER");
+    private static final ImmutableList<String> PROBE = ImmutableList.of("PROBE");
     private static final int SHOWN = 60;
 
     /**
@@ -34,7 +35,12 @@ final class PeerMessages {
      * @param isTriple whether an identity is between the verb and the data
      */
     private record Parts(
-            String verb, Optional<Pickled> data, Optional<ProcessId> from, Optional<ProcessId> to, boolean isTriple) {}
+            String verb, Optional<Pickled> data, Optional<ProcessId> from, Optional<ProcessId> to, boolean isTriple) {
+
+        boolean hasVerb(ImmutableList<String> published, String own) {
+            return published.contains(verb) || verb.equals(own);
+        }
+    }
 
     private PeerMessages() {}
 
@@ -47,15 +53,15 @@ final class PeerMessages {
         Optional<Parts> split = parts(value).filter(PeerMessages::isUnderstood);
         if (split.isPresent()) {
             Parts parts = split.get();
-            if (ELECTION.contains(parts.verb())) {
+            if (parts.hasVerb(ELECTION, format.election())) {
                 return election(parts);
-            } else if (COORDINATOR.contains(parts.verb())) {
+            } else if (parts.hasVerb(COORDINATOR, format.coordinator())) {
                 return coordinator(parts);
-            } else if (parts.verb().equals("PROBE")) {
+            } else if (parts.hasVerb(PROBE, format.probe())) {
                 return new Probe();
-            } else if (OK.contains(parts.verb())) {
+            } else if (parts.hasVerb(OK, format.ok())) {
                 return ok(parts);
-            } else if (value instanceof Text && parts.verb().equals(format.dialect().hello)) {
+            } else if (value instanceof Text && parts.verb().equals(format.hello())) {
                 return new Hello();
             }
         }
@@ -76,8 +82,8 @@ final class PeerMessages {
     }
 
     /** An answer to an election or a probe, if it is one. */
-    static Optional<Ok> ok(Pickled value) {
-        return parts(value).filter(parts -> OK.contains(parts.verb())).map(PeerMessages::ok);
+    static Optional<Ok> ok(Pickled value, MessageFormat format) {
+        return parts(value).filter(parts -> parts.hasVerb(OK, format.ok())).map(PeerMessages::ok);
     }
 
     /** Splits {@code 'V'}, {@code ('V',)}, {@code ('V', data)}, {@code ('V', id, data)} and {@code (('V', data), (id, id))}. */

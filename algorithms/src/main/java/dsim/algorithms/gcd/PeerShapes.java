@@ -18,15 +18,15 @@ import java.util.Set;
  */
 final class PeerShapes {
 
-    private final Dialect dialect;
+    private final MessageFormat format;
     private final Map<ProcessId, Asking> asking = new LinkedHashMap<>();
     private final Map<ProcessId, Announcing> announcing = new LinkedHashMap<>();
 
     /** Peers that got the second shape after the first one. */
     private final Set<ProcessId> retried = new LinkedHashSet<>();
 
-    PeerShapes(Dialect dialect) {
-        this.dialect = dialect;
+    PeerShapes(MessageFormat format) {
+        this.format = format;
     }
 
     void onElection(ProcessId peer, Election election) {
@@ -40,7 +40,7 @@ final class PeerShapes {
     /** A peer has answered the latest election message. */
     void onAnswer(ProcessId peer) {
         if (retried.contains(peer)) {
-            dialect.otherAsking.ifPresent(shape -> asking.put(peer, shape));
+            format.otherAsking().ifPresent(shape -> asking.put(peer, shape));
         }
     }
 
@@ -52,14 +52,14 @@ final class PeerShapes {
 
     /** The shape to try once after a peer has closed the connection without an answer. */
     Optional<Asking> otherAsking(ProcessId peer) {
-        return dialect.otherAsking.filter(shape -> !asking.containsKey(peer) && retried.add(peer));
+        return format.otherAsking().filter(shape -> !asking.containsKey(peer) && retried.add(peer));
     }
 
     /** The shapes in which a leader is announced to a peer; empty: that of the own format. */
     ImmutableList<Optional<Announcing>> announcing(ProcessId peer) {
         Optional<Announcing> known = Optional.ofNullable(announcing.get(peer))
                 .or(() -> Optional.ofNullable(asking.get(peer)).flatMap(shape -> shape.announcing));
-        Optional<Announcing> other = dialect.asking.announcing;
+        Optional<Announcing> other = format.otherAnnouncing();
         return known.isPresent() || other.isEmpty()
                 ? ImmutableList.of(known)
                 : ImmutableList.of(Optional.empty(), other);

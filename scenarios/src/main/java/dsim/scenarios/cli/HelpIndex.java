@@ -59,7 +59,7 @@ final class HelpIndex {
         algorithm.checks().forEach(check -> add(check, of));
         algorithm.metrics().forEach(metric -> add(metric, of));
         ConfigSchema<?> schema = ConfigSchema.of(algorithm.config());
-        for (Parameter<?> field : schema.parameters()) {
+        for (Parameter<?> field : schema.listed()) {
             String value = field.byDefault().orElseGet(field.type()::example);
             String limits = schema.limits(field);
             String doc = field.doc() + ": " + field.type().name() + (limits.isEmpty() ? "" : ", " + limits)

@@ -139,6 +139,20 @@ public final class ConfigSchema<C extends Record> {
         return parameters;
     }
 
+    /** The parameters that help and lists show. */
+    public ImmutableList<Parameter<?>> listed() {
+        ImmutableList.Builder<Parameter<?>> listed = ImmutableList.builder();
+        for (Part part : parts) {
+            if (part instanceof Part.Nested nested) {
+                listed.addAll(nested.record().listed());
+            } else if (part instanceof Part.Single single
+                    && !single.declaration().hidden()) {
+                listed.add(single.parameter());
+            }
+        }
+        return listed.build();
+    }
+
     /** The minimum and maximum of a parameter, such as {@code at least 1ms}; empty if it has none. */
     public String limits(Parameter<?> parameter) {
         return limits.getOrDefault(parameter.name(), "");

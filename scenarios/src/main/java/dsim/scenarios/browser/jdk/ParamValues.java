@@ -42,6 +42,11 @@ record ParamValues(
     }
 
     @Override
+    public boolean hidden() {
+        return false;
+    }
+
+    @Override
     public Class<? extends Annotation> annotationType() {
         return Param.class;
     }

@@ -1,0 +1,55 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.scenarios.yaml.Tree;
+import java.util.Optional;
+
+/** Replaces the deprecated words of a scenario before it is read, so that the formats know the current words only. */
+final class DeprecatedWords {
+
+    private static final ImmutableSet<String> WITH_DIALECT =
+            ImmutableSet.of("gcd", "gcd-member", "gcd-client", "gcd-bully", "gcd-nonsense");
+    private static final ImmutableList<String> SHAPES = ImmutableList.of("asking", "answering", "announcing");
+
+    private DeprecatedWords() {}
+
+    /** Changes the tree. Every value keeps its position in the source. */
+    static void replace(Tree.Mapping scenario) {
+        if (scenario.value("nodes").orElse(null) instanceof Tree.Mapping groups) {
+            for (Tree.Mapping.Entry entry : groups.entries().values()) {
+                if (entry.value() instanceof Tree.Mapping group) {
+                    replaceInGroup(group);
+                }
+            }
+        }
+    }
+
+    private static void replaceInGroup(Tree.Mapping group) {
+        String algorithm = group.text("run").orElse("");
+        if (!(group.value("params").orElse(null) instanceof Tree.Mapping params)) {
+            return;
+        }
+        if (algorithm.equals("gossip-seed")) {
+            rename(params, "tell-after", "report-after");
+        } else if (WITH_DIALECT.contains(algorithm)) {
+            SHAPES.stream().filter(shape -> has(params, shape, "as-the-term")).forEach(params::remove);
+        }
+    }
+
+    private static boolean has(Tree.Mapping mapping, String key, String text) {
+        return mapping.text(key).equals(Optional.of(text));
+    }
+
+    /** Of both spellings the later one counts: overrides stand behind the values of the file. */
+    private static void rename(Tree.Mapping mapping, String deprecated, String current) {
+        ImmutableList<String> keys = ImmutableList.copyOf(mapping.entries().keySet());
+        if (keys.indexOf(deprecated) > keys.indexOf(current)) {
+            mapping.put(
+                    current,
+                    mapping.keyPlace(deprecated),
+                    mapping.value(deprecated).orElseThrow());
+        }
+        mapping.remove(deprecated);
+    }
+}
