@@ -53,7 +53,6 @@
     <jspecify.version>1.0.1</jspecify.version>
     <asm.version>9.10.1</asm.version>
     <teavm.version>0.16.0</teavm.version>
-    <xz.version>1.10</xz.version>
 
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
@@ -164,11 +163,6 @@
         <artifactId>asm-commons</artifactId>
         <version>${asm.version}</version>
         <scope>provided</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.tukaani</groupId>
-        <artifactId>xz</artifactId>
-        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>com.code-intelligence</groupId>

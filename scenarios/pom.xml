@@ -43,11 +43,6 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <!-- Compresses the simulator in reports that run. -->
-    <dependency>
-      <groupId>org.tukaani</groupId>
-      <artifactId>xz</artifactId>
-    </dependency>
     <!-- For the step of the build that compiles the simulator for browsers. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
@@ -204,7 +199,7 @@
       </plugin>
       <!--
         simulator-for-browsers: compiles the simulator for reports that run. The phase is the first one behind `compile`, so that
-        `mvn -q` neither does this nor loads TeaVM. If it fails, reports cannot run, and BrowserIT fails.
+        `mvn -q` neither does this nor loads TeaVM.
 
         class-archive: the launcher's archive of parsed classes (class data sharing) halves the start-up time. Some commands list
         the classes that they load; the last step writes them. On a Java without such archives, the launcher works without.
@@ -240,12 +235,10 @@
             </goals>
             <configuration>
               <target>
-                <java classname="dsim.scenarios.browser.compiler.PageCompiler" fork="true" maxmemory="3g">
+                <java classname="dsim.scenarios.browser.compiler.PageCompiler" fork="true" maxmemory="3g" failonerror="true">
                   <!-- The simpler compiler of the JVM takes 40 % less processor time here. -->
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <jvmarg value="-XX:+UseSerialGC"/>
-                  <jvmarg value="-Xms3g"/>
-                  <jvmarg value="-Xmn2g"/>
                   <jvmarg value="-XX:MetaspaceSize=256m"/>
                   <classpath>
                     <path refid="maven.compile.classpath"/>

@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.io.Resources;
 import com.sun.net.httpserver.HttpServer;
-import dsim.algorithm.Algorithm;
 import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.compile.Overrides;
@@ -55,15 +53,15 @@ class BrowserIT {
     private static final String DIRECTORY = "dsim/scenarios/browser/";
 
     /**
-     * Runs the scenarios of each page, and posts for each run the scenario, the digest and the outcome. Then opens a report, removes a
+     * Runs all scenarios, and posts for each run the scenario, the digest and the outcome. Then opens a report, removes a
      * message there, and posts the digest.
      */
     private static final String PAGE = """
             <!DOCTYPE html><meta charset="utf-8"><script src="runtime.js"></script><iframe src="/report"></iframe><script>
             const post = text => fetch('/result', {method: 'POST', body: text});
             const bytes = async path => new Uint8Array(await (await fetch(path)).arrayBuffer());
-            async function run({module, files, scenarios}) {
-              const {exports} = await TeaVM.wasmGC.load(await bytes('/' + module),
+            async function run({files, scenarios}) {
+              const {exports} = await TeaVM.wasmGC.load(await bytes('dsim.wasm'),
                   {installImports: imports => imports.dsim = {progress() {}}});
               Object.getOwnPropertyNames(exports).filter(name => name.startsWith('provider')).forEach(name => exports[name]());
               for (const file of files) {
@@ -89,7 +87,7 @@ class BrowserIT {
             }
             onload = async () => {
               try {
-                for (const page of await (await fetch('/pages')).json()) await run(page);
+                await run(await (await fetch('/playground')).json());
                 await changeReport();
               } catch (error) {
                 await post('failed: ' + error);
@@ -113,29 +111,20 @@ class BrowserIT {
         LivePage playground = LivePage.largest(registry)
                 .orElseThrow(() -> new AssertionError("no simulator for browsers: the output of the build says why"));
         ScenarioReader reader = new ScenarioReader(registry);
-        Map<ImmutableSet<String>, Map<String, String>> scenarios = new LinkedHashMap<>();
+        Map<String, String> texts = new LinkedHashMap<>();
         for (String name : registry.scenarios().names()) {
-            ParseResult scenario = reader.read(name + ".yaml", registry.scenarios(), Overrides.none());
-            scenarios
-                    .computeIfAbsent(
-                            scenario.orThrow().algorithms().stream()
-                                    .map(Algorithm::name)
-                                    .collect(ImmutableSet.toImmutableSet()),
-                            any -> new LinkedHashMap<>())
-                    .put(name, scenario.draft().orElseThrow().text());
+            String text = reader.read(name + ".yaml", registry.scenarios(), Overrides.none())
+                    .draft()
+                    .orElseThrow()
+                    .text();
+            texts.put(name, text);
+            RunResult run = ScenarioRun.of(reader.read(name + ".yaml", text).orThrow());
+            EXPECTED.add(name + " " + run.digest() + " " + run.outcome());
         }
-        List<Object> pages = new ArrayList<>();
-        scenarios.forEach((algorithms, texts) -> {
-            LivePage page = LivePage.with(registry, algorithms).orElseThrow();
-            String module = "module/" + pages.size();
-            ANSWERS.put(module, page.module());
-            pages.add(ImmutableMap.of("module", module, "files", page.files().asList(), "scenarios", texts));
-            texts.forEach((name, text) -> {
-                RunResult run = ScenarioRun.of(reader.read(name + ".yaml", text).orThrow());
-                EXPECTED.add(name + " " + run.digest() + " " + run.outcome());
-            });
-        });
-        ANSWERS.put("pages", JsonPrinter.line(pages).getBytes(StandardCharsets.UTF_8));
+        ANSWERS.put(
+                "playground",
+                JsonPrinter.line(ImmutableMap.of("files", playground.files().asList(), "scenarios", texts))
+                        .getBytes(StandardCharsets.UTF_8));
         ParseResult scenario = reader.read(REPORT + ".yaml", registry.scenarios(), Overrides.none());
         ScenarioDraft draft = scenario.draft().orElseThrow();
         List<Tree> faults = new ArrayList<>(draft.list("faults"));

@@ -70,7 +70,7 @@ public final class PageCompiler {
             return;
         }
         Path target = Files.createDirectories(Path.of(arguments[0], PAGE));
-        try (DirectoryStream<Path> earlier = Files.newDirectoryStream(target, "{*.wasm,*.lzma,simulators.txt}")) {
+        try (DirectoryStream<Path> earlier = Files.newDirectoryStream(target, "{*.wasm,simulators.txt}")) {
             for (Path file : earlier) {
                 Files.delete(file);
             }
