@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
 import dsim.random.Seed;
 import dsim.reports.print.HtmlPrinter;
@@ -9,10 +8,9 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.StatusLine;
-import dsim.scenarios.cli.option.ExecutorOptions;
 import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.LiveReport;
-import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
@@ -27,15 +25,12 @@ import dsim.scenarios.model.Sweep;
 import dsim.scenarios.study.RunExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code hunt}: searches for a seed with which a scenario fails, and shrinks the scenario. */
 @Command(
@@ -45,13 +40,9 @@ import picocli.CommandLine.Parameters;
 final class HuntCommand implements Callable<Integer> {
 
     private static final String SEEDS = "1..10000";
-    private static final String ALL_SEEDS = "1..10000000";
-    private static final long SEEDS_MAX = 10_000_000;
+    private static final String ALL_SEEDS = "1.." + ManyRunsOptions.RUNS_MAX;
 
     private final Console console;
-
-    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
-    private String nameOrFile = "";
 
     @Option(
             names = "--seeds",
@@ -77,14 +68,8 @@ final class HuntCommand implements Callable<Integer> {
     @Option(names = "--no-shrink", description = "Does not shrink the failing scenario.")
     private boolean noShrink;
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
-    private List<String> set = new ArrayList<>();
-
     @Mixin
-    private ExecutorOptions executor = new ExecutorOptions();
-
-    @Mixin
-    private ReportOptions files = new ReportOptions();
+    private ManyRunsOptions options = new ManyRunsOptions();
 
     @Mixin
     private LiveReport live = new LiveReport();
@@ -95,15 +80,14 @@ final class HuntCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        files.check(console);
-        executor.check(console);
-        Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.of("1"), console.environment());
+        options.check(console);
+        Overrides overrides = new Overrides(options.set(), Optional.of("1"), console.environment());
         for (String spec : faults.stream().toList()) {
             overrides = overrides.withSet("chaos=" + chaos(spec));
         }
-        ParseResult reading = new ScenarioSource(console).valid(nameOrFile, overrides);
+        ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
         live.check(console, reading);
-        Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : SEEDS), SEEDS_MAX);
+        Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : SEEDS), ManyRunsOptions.RUNS_MAX);
         Hunt hunt = new Hunt(
                 reading.orThrow(),
                 reading.definition().orElseThrow(),
@@ -113,7 +97,7 @@ final class HuntCommand implements Callable<Integer> {
         Optional<Duration> atMost = time.map(text -> Given.duration("--for", text));
         try (Interruption interruption = new Interruption(console)) {
             Hunt.Result result;
-            try (RunExecutor runs = executor.open(console, interruption);
+            try (RunExecutor runs = options.executor().open(console, interruption);
                     Percent progress = new Percent(console, "seeds", range.seeds())) {
                 long begun = console.clock().read();
                 BooleanSupplier isOver = () -> interruption.isWanted()
@@ -124,8 +108,8 @@ final class HuntCommand implements Callable<Integer> {
             HuntReport report = new HuntReport(result);
             result.firstFailing().ifPresent(seed -> pursue(reading.draft().orElseThrow(), seed, report, interruption));
             Document document = report.document(interruption.isWanted());
-            files.print(console, document);
-            files.write(document);
+            options.files().print(console, document);
+            options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
     }

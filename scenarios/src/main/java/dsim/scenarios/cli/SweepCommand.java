@@ -15,9 +15,8 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.ExecutorOptions;
 import dsim.scenarios.cli.option.Given;
-import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.UsageMistake;
 import dsim.scenarios.compile.Overrides;
@@ -54,7 +53,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code sweep}: runs a scenario with many seeds at every point of a grid. */
 @Command(
@@ -67,11 +65,7 @@ final class SweepCommand implements Callable<Integer> {
     private static final String SEEDS = "1..30";
     private static final String SEEDS_WITH_TARGET = "1..1000";
     private static final int POINTS_MAX = 10_000;
-    private static final long RUNS_MAX = 10_000_000;
     private final Console console;
-
-    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
-    private String nameOrFile = "";
 
     @Option(
             names = "--vary",
@@ -102,9 +96,6 @@ final class SweepCommand implements Callable<Integer> {
                             + " number, or a share such as 5%%. --seeds is the maximum (default: 1..1000).")
     private Optional<String> untilWidth = Optional.empty();
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
-    private List<String> set = new ArrayList<>();
-
     @Option(names = "--until", paramLabel = "TIME", description = "Stops each run at this virtual time.")
     private Optional<String> until = Optional.empty();
 
@@ -112,10 +103,7 @@ final class SweepCommand implements Callable<Integer> {
     private boolean fresh;
 
     @Mixin
-    private ExecutorOptions executor = new ExecutorOptions();
-
-    @Mixin
-    private ReportOptions files = new ReportOptions();
+    private ManyRunsOptions options = new ManyRunsOptions();
 
     @Option(names = "--md", description = "Prints the tables as Markdown and nothing else.")
     private boolean markdown;
@@ -126,14 +114,13 @@ final class SweepCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (files.isJson() && markdown) {
+        if (options.files().isJson() && markdown) {
             throw new UsageException("--json cannot be combined with --md");
         }
-        files.check(console);
-        executor.check(console);
+        options.check(console);
         ScenarioSource source = new ScenarioSource(console);
-        Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.empty(), console.environment());
-        return execute(plan(source.valid(nameOrFile, overrides).orThrow(), source));
+        Overrides overrides = new Overrides(options.set(), Optional.empty(), console.environment());
+        return execute(plan(source.valid(options.nameOrFile(), overrides).orThrow(), source));
     }
 
     // ---- plan
@@ -143,14 +130,14 @@ final class SweepCommand implements Callable<Integer> {
                 vary.isEmpty() ? scenario.sweep().map(Sweep::vary).orElse(ImmutableMap.of()) : varied();
         ImmutableList<ImmutableMap<String, String>> grid = grid(varied);
         SeedList all = seeds(scenario);
-        if (all.size() > RUNS_MAX / grid.size()) {
-            throw new UsageException(
-                    all.size() + " seeds at " + grid.size() + " points exceed the limit of " + RUNS_MAX + " runs");
+        if (all.size() > ManyRunsOptions.RUNS_MAX / grid.size()) {
+            throw new UsageException(all.size() + " seeds at " + grid.size() + " points exceed the limit of "
+                    + ManyRunsOptions.RUNS_MAX + " runs");
         }
         ImmutableList.Builder<SweepPoint> points = ImmutableList.builder();
         Optional<Duration> end = until.map(text -> Given.duration("--until", text));
         for (ImmutableMap<String, String> values : grid) {
-            ParseResult reading = source.valid(nameOrFile, overrides(values));
+            ParseResult reading = source.valid(options.nameOrFile(), overrides(values));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
             points.add(new SweepPoint(values, there, reading.definition().orElseThrow()));
         }
@@ -159,8 +146,7 @@ final class SweepCommand implements Callable<Integer> {
 
     /** The overrides for one point. The seed of the file is ignored, since the sweep sets its own. */
     private Overrides overrides(ImmutableMap<String, String> values) {
-        Overrides overrides =
-                new Overrides(ImmutableList.copyOf(set), Optional.of("1"), ImmutableMap.of()).withSet("sweep=");
+        Overrides overrides = new Overrides(options.set(), Optional.of("1"), ImmutableMap.of()).withSet("sweep=");
         for (Map.Entry<String, String> value : values.entrySet()) {
             overrides = overrides.withSet("--vary " + value.getKey() + "=" + value.getValue());
         }
@@ -287,13 +273,13 @@ final class SweepCommand implements Callable<Integer> {
                 console.report(
                         kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");
             }
-            try (RunExecutor runs = executor.open(console, interruption);
+            try (RunExecutor runs = options.executor().open(console, interruption);
                     Percent progress = new Percent(console, "runs", plan.runs())) {
                 result = SweepRun.of(plan, runs, journal, new SweepRun.Watch(interruption::isWanted, progress::step));
             } catch (UncheckedIOException e) {
                 throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
-            print(new SweepReport(result, Given.overrides(set, until), this::again), result, path);
+            print(new SweepReport(result, Given.overrides(options.set(), until), this::again), result, path);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(result.outcome());
         }
     }
@@ -313,13 +299,13 @@ final class SweepCommand implements Callable<Integer> {
         if (markdown) {
             console.out().print(MarkdownPrinter.print(document));
         } else {
-            files.print(console, document);
+            options.files().print(console, document);
         }
         if (result.isComplete()) {
-            files.write(document.withNext(List.of(console.call().with(arguments()))));
+            options.files().write(document.withNext(List.of(console.call().with(arguments()))));
         } else {
             console.report("interrupted; finished runs are kept in " + path + "; run the same command to continue"
-                    + (files.isAsked() ? "; no report was written" : ""));
+                    + (options.files().isAsked() ? "; no report was written" : ""));
         }
     }
 
@@ -327,7 +313,7 @@ final class SweepCommand implements Callable<Integer> {
     private dsim.document.Command again(ImmutableList<String> seedAndValues) {
         return console.call()
                 .with(ImmutableList.<String>builder()
-                        .add("run", nameOrFile)
+                        .add("run", options.nameOrFile())
                         .addAll(common())
                         .addAll(seedAndValues)
                         .build());
@@ -335,14 +321,14 @@ final class SweepCommand implements Callable<Integer> {
 
     private ImmutableList<String> common() {
         ImmutableList.Builder<String> common = ImmutableList.builder();
-        set.forEach(given -> common.add("--set", given));
+        options.set().forEach(given -> common.add("--set", given));
         until.ifPresent(given -> common.add("--until", given));
         return common.build();
     }
 
     private ImmutableList<String> arguments() {
         ImmutableList.Builder<String> arguments = ImmutableList.builder();
-        arguments.add("sweep", nameOrFile);
+        arguments.add("sweep", options.nameOrFile());
         vary.forEach(given -> arguments.add("--vary", given));
         seeds.ifPresent(given -> arguments.add("--seeds", given));
         seedsFrom.ifPresent(given -> arguments.add("--seeds-from", given));

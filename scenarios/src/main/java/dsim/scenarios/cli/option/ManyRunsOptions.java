@@ -1,0 +1,56 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of commands that run one scenario many times: the scenario, its overrides, the executor and the report. */
+public final class ManyRunsOptions {
+
+    /** The most runs of one command. */
+    public static final long RUNS_MAX = 10_000_000;
+
+    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
+    private String nameOrFile = "";
+
+    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
+    private List<String> set = new ArrayList<>();
+
+    @Mixin
+    private ExecutorOptions executor = new ExecutorOptions();
+
+    @Mixin
+    private ReportOptions files = new ReportOptions();
+
+    /**
+     * Checks the options.
+     *
+     * @throws UsageException if one of them is invalid
+     */
+    public void check(Console console) {
+        files.check(console);
+        executor.check(console);
+    }
+
+    public String nameOrFile() {
+        return nameOrFile;
+    }
+
+    /** The arguments of {@code --set}. */
+    public ImmutableList<String> set() {
+        return ImmutableList.copyOf(set);
+    }
+
+    public ExecutorOptions executor() {
+        return executor;
+    }
+
+    public ReportOptions files() {
+        return files;
+    }
+}
