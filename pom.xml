@@ -40,6 +40,11 @@
 
     <!-- The phase of Error Prone, in modules where it runs: .mvn/analysis and scenarios/spark. -->
     <analysis.phase>none</analysis.phase>
+    <!--
+      Off, each with its reason: the engine packs enums into ints on purpose; published coefficients stand in
+      full; what cannot be is an AssertionError here; and that && binds before || needs no parentheses.
+    -->
+    <error-prone.off>-Xep:EnumOrdinal:OFF -Xep:FloatingPointLiteralPrecision:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF -Xep:OperatorPrecedence:OFF</error-prone.off>
 
     <guava.version>33.8.0-jre</guava.version>
     <jgrapht.version>1.5.3</jgrapht.version>
@@ -104,7 +109,6 @@
         <groupId>org.jgrapht</groupId>
         <artifactId>jgrapht-io</artifactId>
         <version>${jgrapht.version}</version>
-        <scope>test</scope>
         <exclusions>
           <!-- Parsers of formats that are not used. -->
           <exclusion>
@@ -337,11 +341,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>--should-stop=ifNoError=FLOW</arg>
-                <!--
-                  Off, each with its reason: the engine packs enums into ints on purpose; published coefficients stand in
-                  full; what cannot be is an AssertionError here; and that && binds before || needs no parentheses.
-                -->
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dsim -Xep:EnumOrdinal:OFF -Xep:FloatingPointLiteralPrecision:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF -Xep:OperatorPrecedence:OFF</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dsim ${error-prone.off}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -353,6 +353,34 @@
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
                   <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+          <!-- The same without NullAway for tests, except those in .mvn/analysis/unchecked-tests.txt. That list only shrinks. -->
+          <execution>
+            <id>test-analysis</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.directory}/checked-tests</compileSourceRoot>
+              </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/test-analysis</outputDirectory>
+              <generatedTestSourcesDirectory>${project.build.directory}/test-analysis</generatedTestSourcesDirectory>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne ${error-prone.off}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>
@@ -385,6 +413,30 @@
           <!-- -Dtest=Some in a build of several modules. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- The sources of test-analysis: the compiler cannot read exclusions from a file. -->
+          <execution>
+            <id>checked-tests</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <target>
+                <delete dir="${project.build.directory}/checked-tests"/>
+                <copy todir="${project.build.directory}/checked-tests">
+                  <fileset dir="${project.build.testSourceDirectory}" erroronmissingdir="false"
+                           excludesfile="${maven.multiModuleProjectDirectory}/.mvn/analysis/unchecked-tests.txt"/>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>

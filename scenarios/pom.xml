@@ -174,6 +174,88 @@
               </transformers>
             </configuration>
           </execution>
+          <!-- For projects that have libraries of their own: ours get other names. Guava is part of the API and stays outside. -->
+          <execution>
+            <id>library</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/dsim-library.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <extraJars>
+                <extraJar>${project.build.directory}/dsim-junit.jar</extraJar>
+              </extraJars>
+              <artifactSet>
+                <excludes>
+                  <exclude>com.google.*</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                    <exclude>%regex[META-INF/(?!services/dsim).*]</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>com.grack.</pattern>
+                  <shadedPattern>dsim.shaded.com.grack.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>de.siegmar.</pattern>
+                  <shadedPattern>dsim.shaded.de.siegmar.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty.</pattern>
+                  <shadedPattern>dsim.shaded.io.netty.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.HdrHistogram.</pattern>
+                  <shadedPattern>dsim.shaded.org.HdrHistogram.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.</pattern>
+                  <shadedPattern>dsim.shaded.org.apache.commons.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apfloat.</pattern>
+                  <shadedPattern>dsim.shaded.org.apfloat.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.bouncycastle.</pattern>
+                  <shadedPattern>dsim.shaded.org.bouncycastle.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.jgrapht.</pattern>
+                  <shadedPattern>dsim.shaded.org.jgrapht.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.jheaps.</pattern>
+                  <shadedPattern>dsim.shaded.org.jheaps.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.snakeyaml.</pattern>
+                  <shadedPattern>dsim.shaded.org.snakeyaml.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>picocli.</pattern>
+                  <shadedPattern>dsim.shaded.picocli.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>tools.jackson.</pattern>
+                  <shadedPattern>dsim.shaded.tools.jackson.</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              </transformers>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -202,7 +284,7 @@
         `mvn -q` neither does this nor loads TeaVM.
 
         class-archive: the launcher's archive of parsed classes (class data sharing) halves the start-up time. Some commands list
-        the classes that they load; the last step writes them. On a Java without such archives, the launcher works without.
+        the classes that they load; the launcher's first call writes them. On a Java without such archives, the launcher works without.
 
         -Dmaven.antrun.skip leaves out both.
       -->
@@ -275,21 +357,66 @@
                 <list-classes name="run" command="run bully-leader-crash"/>
                 <list-classes name="gossip" command="run gossip-churn"/>
                 <list-classes name="sweep" command="sweep bully-leader-crash --seeds 1..2"/>
-                <concat destfile="${archive}/classes.txt">
+                <concat destfile="${project.build.directory}/dsim.classlist">
                   <fileset dir="${archive}" includes="*.classes"/>
                   <filterchain>
                     <sortfilter/>
                     <uniqfilter/>
                   </filterchain>
                 </concat>
-                <java classname="none" fork="true" dir="${archive}" output="${archive}/archive.log">
-                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <jvmarg value="-Xshare:dump"/>
-                  <jvmarg value="-XX:SharedClassListFile=classes.txt"/>
-                  <jvmarg value="-XX:SharedArchiveFile=../dsim.jsa"/>
-                  <classpath location="${project.build.directory}/dsim.jar"/>
-                </java>
+                <delete>
+                  <fileset dir="${project.build.directory}" includes="*.jsa.stamp"/>
+                </delete>
+                <exec executable="sh" osfamily="unix" dir="${project.build.directory}" output="${archive}/archive.log">
+                  <arg line="dsim --version"/>
+                </exec>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>release</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/release/assembly.xml</descriptor>
+              </descriptors>
+              <finalName>dsim-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>packaged,${excluded.tests}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>packaged</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>packaged</groups>
+              <forkCount>1</forkCount>
             </configuration>
           </execution>
         </executions>

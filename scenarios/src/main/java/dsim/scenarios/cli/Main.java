@@ -112,6 +112,7 @@ public final class Main {
                         "new",
                         behind -> new Subcommands()
                                 .with("algorithm", () -> new NewAlgorithmCommand(console))
+                                .with("library", () -> new NewLibraryCommand(console))
                                 .group(
                                         behind,
                                         "Creates a project for an algorithm of your own.",

@@ -49,17 +49,17 @@ final class NewAlgorithmCommand implements Callable<Integer> {
         if (Files.exists(project)) {
             throw new UsageException("'" + name + "' already exists: remove it, or choose another name");
         }
-        Path jar = programJar();
-        Path junit = jar.resolveSibling("dsim-junit.jar");
-        if (!Files.isRegularFile(junit)) {
-            throw new UsageException("'" + junit + "' is missing: it must be in the directory of dsim.jar");
-        }
+        Path jar = ProjectRepository.programJar("dsim.jar");
+        Path junit = ProjectRepository.programJar("dsim-junit.jar");
         try {
             Path draft = Files.createDirectory(project.resolveSibling("." + name + ".new"));
             try {
                 String version = version(jar);
                 writeFiles(draft, version);
-                addDsim(draft, version, jar, junit);
+                ProjectRepository repository = new ProjectRepository(draft.resolve("repository"), "dsim", version);
+                repository.addJar(jar, ".jar");
+                repository.addJar(junit, "-junit.jar");
+                repository.addPom("");
                 Files.move(draft, project);
             } finally {
                 if (Files.exists(draft)) {
@@ -86,16 +86,6 @@ final class NewAlgorithmCommand implements Callable<Integer> {
 
     private String packageName() {
         return name.replace("-", "");
-    }
-
-    /** The jar that this process runs from. */
-    private static Path programJar() {
-        Path jar = Path.of(System.getProperty("java.class.path", ""));
-        if (!jar.endsWith("dsim.jar")) {
-            throw new UsageException(
-                    "a new project needs dsim.jar: build it with 'mvn -q package' and run scenarios/target/dsim");
-        }
-        return jar;
     }
 
     /** Different builds have different versions: Maven keeps a copy of each. */
@@ -135,18 +125,5 @@ final class NewAlgorithmCommand implements Callable<Integer> {
     private static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
-    }
-
-    /** Writes a Maven repository with the two jars. */
-    private static void addDsim(Path project, String version, Path jar, Path junit) throws IOException {
-        Path directory = project.resolve("repository/dsim/dsim").resolve(version);
-        Files.createDirectories(directory);
-        Path stem = directory.resolve("dsim-" + version);
-        Files.copy(jar, Path.of(stem + ".jar"));
-        Files.copy(junit, Path.of(stem + "-junit.jar"));
-        Files.writeString(
-                Path.of(stem + ".pom"),
-                "<project><modelVersion>4.0.0</modelVersion><groupId>dsim</groupId><artifactId>dsim</artifactId><version>"
-                        + version + "</version></project>\n");
     }
 }

@@ -1,0 +1,51 @@
+package dsim.scenarios.cli;
+
+import com.google.common.io.Resources;
+import dsim.scenarios.cli.console.BuildVersion;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.IoErrors;
+import dsim.scenarios.cli.console.UsageException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/** {@code new library}: copies dsim as a library into an existing project. */
+@Command(
+        name = "library",
+        description = "Adds dsim and @SimTest to the Maven project in this directory.",
+        mixinStandardHelpOptions = true)
+final class NewLibraryCommand implements Callable<Integer> {
+
+    private static final String DIRECTORY = "dsim-repository";
+
+    /** Guava is part of the API. The library holds all other dependencies under names of its own. */
+    private static final String GUAVA =
+            "<dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>";
+
+    private final Console console;
+
+    NewLibraryCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Path jar = ProjectRepository.programJar("dsim-library.jar");
+        ProjectRepository repository =
+                new ProjectRepository(console.directory().resolve(DIRECTORY), "dsim-library", BuildVersion.number());
+        try {
+            repository.addJar(jar, ".jar");
+            repository.addPom(GUAVA);
+        } catch (IOException e) {
+            throw new UsageException("'" + DIRECTORY + "' cannot be written: " + IoErrors.of(e));
+        }
+        String snippet = Resources.toString(
+                Resources.getResource(NewLibraryCommand.class, "project/library.xml"), StandardCharsets.UTF_8);
+        console.out().println("<!-- " + DIRECTORY + ": created. Paste this into pom.xml, before </project>. -->");
+        console.out().print(snippet.replace("#version#", repository.version()));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,20 @@
+<profiles>
+  <profile>
+    <id>dsim</id>
+    <activation><jdk>[17,)</jdk></activation>
+    <repositories>
+      <repository>
+        <id>dsim</id>
+        <url>${project.baseUri}dsim-repository</url>
+        <releases><checksumPolicy>ignore</checksumPolicy></releases>
+      </repository>
+    </repositories>
+    <dependencies>
+      <dependency>
+        <groupId>dsim</groupId>
+        <artifactId>dsim-library</artifactId>
+        <version>#version#</version>
+      </dependency>
+    </dependencies>
+  </profile>
+</profiles>

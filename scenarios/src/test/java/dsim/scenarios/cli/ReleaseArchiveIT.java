@@ -1,0 +1,132 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dsim.scenarios.cli.console.BuildVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The archive of a release, unpacked in a folder with a blank in its name. Runs after {@code package}. */
+@Tag("packaged")
+@DisabledOnOs(OS.WINDOWS)
+class ReleaseArchiveIT {
+
+    private static final String RELEASE = "dsim-" + BuildVersion.number();
+
+    private static Path home;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void unpack(@TempDir Path temporary) throws IOException, InterruptedException {
+        Path programs = Files.createDirectory(temporary.resolve("my programs"));
+        home = programs.resolve(RELEASE);
+        Process tar =
+                new ProcessBuilder("tar", "-xzf", "target/" + RELEASE + ".tar.gz", "-C", programs.toString()).start();
+        assertEquals(0, tar.waitFor());
+    }
+
+    /** Runs a script that has to succeed, with dsim on the PATH. */
+    private String sh(String script) throws IOException, InterruptedException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
+        shell.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
+        Process process =
+                shell.directory(directory.toFile()).redirectErrorStream(true).start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), out);
+        return out;
+    }
+
+    @Test
+    void runsReplaysAndCreatesAProject() throws IOException, InterruptedException {
+        String out = sh("dsim run bully-leader-crash --out here; dsim replay here; dsim new algorithm my-own");
+
+        assertTrue(out.contains("identical") && out.contains("my-own: created"), out);
+    }
+
+    @Test
+    void loadsItsClassesFromAnArchive() throws IOException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("target/dsim.classlist")), "the build has left out the list of classes");
+
+        String out = sh("DSIM_JAVA_OPTS=-Xlog:class+load dsim --version | grep 'cli.Main source'");
+
+        assertTrue(out.contains("shared objects file"), out);
+    }
+
+    @Test
+    void yieldsToTheCollectorOfTheUser() throws IOException, InterruptedException {
+        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "DSIM_JAVA_OPTS")) {
+            String out = sh(variable + "=-XX:+UseG1GC dsim --version");
+
+            assertTrue(out.contains(BuildVersion.number()), out);
+        }
+    }
+
+    @Test
+    void namesTheBundledLibraries() throws IOException {
+        String notice = Files.readString(home.resolve("NOTICE.txt"));
+
+        List<String> groups = entries("dsim.jar", "META-INF/maven/([^/]+)/.*");
+
+        assertTrue(groups.contains("io.netty"), groups.toString());
+        assertEquals(
+                List.of(),
+                groups.stream().filter(group -> !notice.contains(group)).toList());
+    }
+
+    @Test
+    void hasALibraryWithoutForeignPackageNames() throws IOException {
+        assertEquals(List.of(), entries("dsim-library.jar", "(?!dsim/|org/jspecify/)(.*)/.*\\.class"));
+    }
+
+    @Test
+    @Tag("proof")
+    void addsSimTestToAProjectWithOlderLibraries() throws IOException, InterruptedException {
+        String page = Files.readString(Path.of("docs/api.md"));
+        String pom = Files.readString(Path.of("src/test/resources/existing-project.xml"));
+        Files.writeString(directory.resolve("pom.xml"), pom.replace("</project>", block(page, "xml") + "</project>"));
+        Path tests = Files.createDirectories(directory.resolve("src/test/java"));
+        Files.writeString(tests.resolve("ElectionTest.java"), block(page, "java"));
+
+        // Maven would keep using the library of an earlier build with the same version.
+        String out = sh("""
+                dsim new library
+                mvn -B -f dsim-repository/*/*/*/*.pom org.codehaus.mojo:build-helper-maven-plugin:3.6.2:remove-project-artifact
+                mvn -B test
+                """);
+
+        assertTrue(out.contains(block(page, "xml")) && out.contains("Tests run: 1, Failures: 0"), out);
+    }
+
+    private static String block(String page, String language) {
+        return page.replaceFirst("(?s).*?```" + language + "\n(.*?)```.*", "$1");
+    }
+
+    /** The first group of each entry of a jar that matches a pattern. */
+    private static List<String> entries(String jar, String pattern) throws IOException {
+        Pattern wanted = Pattern.compile(pattern);
+        try (ZipFile zip = new ZipFile(home.resolve("lib").resolve(jar).toFile())) {
+            return zip.stream()
+                    .map(entry -> wanted.matcher(entry.getName()))
+                    .filter(Matcher::matches)
+                    .map(name -> name.group(1))
+                    .distinct()
+                    .toList();
+        }
+    }
+}
