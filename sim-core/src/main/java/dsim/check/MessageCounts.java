@@ -3,6 +3,7 @@ package dsim.check;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.trace.MessageTypes;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -22,6 +23,7 @@ public final class MessageCounts implements TraceSink {
     private Class<?>[] types = new Class<?>[16];
     private long[] sentOfType = new long[16];
     private int typesSeen;
+    private final SortedMap<String, Long> payloads = new TreeMap<>();
     private final SortedMap<String, Long> reasons = new TreeMap<>();
     private long sent;
     private long delivered;
@@ -36,7 +38,12 @@ public final class MessageCounts implements TraceSink {
             case SEND -> {
                 sent++;
                 bytes += event.bytes();
-                sentOfType[type(MessageTypes.of(event.subject()))]++;
+                if (event.subject() instanceof Payload payload) {
+                    payloads.merge(payload.type(), 1L, Long::sum);
+                } else {
+                    int type = type(MessageTypes.of(event.subject()));
+                    sentOfType[type]++;
+                }
             }
             case DELIVER -> delivered++;
             case DUPLICATE -> duplicated++;
@@ -99,7 +106,8 @@ public final class MessageCounts implements TraceSink {
         for (int i = 0; i < typesSeen; i++) {
             sentByType.put(types[i].getSimpleName(), sentOfType[i]);
         }
-        return Measurement.counts(typesSeen, sentByType);
+        payloads.forEach((type, count) -> sentByType.merge(type, count, Long::sum));
+        return Measurement.counts(typesSeen + payloads.size(), sentByType);
     }
 
     /** The number of copies dropped for each reason. */

@@ -75,8 +75,8 @@ final class EventOrder implements EventQueue.Slots {
             return header;
         }
         return switch (EventSlots.kind(header)) {
-            case DELIVER, SEGMENT, STORED, START -> ties.at(events.key(slot));
-            case FAULT, FAULT_END, ACTION -> events.key(slot);
+            case DELIVER, SEGMENT, STORED, START, TASK -> ties.at(events.key(slot));
+            case FAULT, FAULT_END, ACTION, LAUNCH -> events.key(slot);
         };
     }
 

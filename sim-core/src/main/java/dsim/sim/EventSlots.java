@@ -17,13 +17,17 @@ final class EventSlots {
         DELIVER,
         SEGMENT,
         /** The answer of a storage. */
-        STORED;
+        STORED,
+        /** A start in a run with programs. Nodes start in their order, as in terminals that are opened one by one. */
+        LAUNCH,
+        /** A step of sockets or of a program. */
+        TASK;
 
         private static final Kind[] ALL = values();
 
         /** Orders events of one instant: faults and starts, then arrivals, then timers (phase 2). */
         int phase() {
-            return this == DELIVER || this == SEGMENT || this == ACTION || this == STORED ? 1 : 0;
+            return this == DELIVER || this == SEGMENT || this == ACTION || this == STORED || this == TASK ? 1 : 0;
         }
     }
 

@@ -13,6 +13,7 @@ import dsim.codec.Schema;
 import dsim.codec.Transport;
 import dsim.random.Rng;
 import dsim.random.StreamKey;
+import dsim.sim.socket.ActorSockets;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated node: runs its actor's handlers, and is the actor's context. */
-final class SimNode implements Context<Object, Object> {
+final class SimNode implements Context<Object, Object>, ActorSockets.Receiver {
 
     enum State {
         DOWN,
@@ -52,6 +53,8 @@ final class SimNode implements Context<Object, Object> {
 
         private long startedAt;
         private long adjustedNanos;
+        private int statesLost;
+        private @Nullable Address advertised;
         private @Nullable Object persisted;
         private @Nullable Object restored;
         private @Nullable List<Runnable> deferred;
@@ -142,8 +145,26 @@ final class SimNode implements Context<Object, Object> {
     void restart(boolean keepsState) {
         if (!keepsState) {
             rare().persisted = null;
+            rare().statesLost++;
         }
         start();
+    }
+
+    /** The number of restarts without the persisted state. */
+    int statesLost() {
+        return rare.statesLost;
+    }
+
+    /** Sets the address that the actor knows as its own. */
+    void advertise(Address self) {
+        rare().advertised = self;
+    }
+
+    /** Takes the node down because its program has ended. */
+    void exit() {
+        state = State.DOWN;
+        actor = null;
+        services.router().onCrash(this);
     }
 
     /** Drops the actor, its timers and connections. Only the persisted state remains. */
@@ -193,7 +214,8 @@ final class SimNode implements Context<Object, Object> {
 
     // ---- handlers
 
-    void onMessage(Address from, Object message) {
+    @Override
+    public void onMessage(Address from, Object message) {
         beginInvocation();
         try {
             actor().onMessage(from, message);
@@ -211,7 +233,8 @@ final class SimNode implements Context<Object, Object> {
         }
     }
 
-    void onDisconnect(Address peer, DisconnectReason reason) {
+    @Override
+    public void onDisconnect(Address peer, DisconnectReason reason) {
         services.trace().emit(Kind.DISCONNECT, trueTime(), address, peer, reason, 0, 0, reason.name());
         beginInvocation();
         try {
@@ -244,6 +267,9 @@ final class SimNode implements Context<Object, Object> {
 
     /** A handler that reaches a limit of the run has not failed. */
     private RuntimeException failure(Object during, Throwable thrown) {
+        if (actor instanceof ProgramDriver && thrown instanceof RuntimeException ofHost) {
+            return ofHost; // the exceptions of a program are observations
+        }
         return thrown instanceof LimitReachedException limit
                 ? limit
                 : new ActorFailedException(address, trueTime(), during, thrown);
@@ -308,7 +334,7 @@ final class SimNode implements Context<Object, Object> {
 
     @Override
     public Address self() {
-        return address;
+        return rare.advertised == null ? address : rare.advertised;
     }
 
     @Override
@@ -356,8 +382,14 @@ final class SimNode implements Context<Object, Object> {
             throw new IllegalArgumentException("the delay of a timer must not be negative: " + delay + " for " + timer);
         }
         ScheduledTimer known = timer(timer);
-        long due = trueTime() + clock.trueDelay(delay.toNanos());
-        services.timers().set(known == null ? newTimer(timer) : known, due < 0 ? LATEST : Math.min(due, LATEST));
+        long due = trueTimeAfter(delay.toNanos());
+        services.timers().set(known == null ? newTimer(timer) : known, due);
+    }
+
+    /** The true time at which a delay by this node's clock is over. */
+    long trueTimeAfter(long delayNanos) {
+        long due = trueTime() + clock.trueDelay(delayNanos);
+        return due < 0 ? LATEST : Math.min(due, LATEST);
     }
 
     @Override

@@ -11,9 +11,13 @@ import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
 import dsim.network.Network;
+import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
 import dsim.sim.queue.EventQueue;
+import dsim.sim.socket.HostPlan;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.Program;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -22,6 +26,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -42,6 +48,7 @@ public final class Simulation {
     private final StreamRouter streams;
     private final StorageRouter storages;
     private final FaultInjector faults;
+    private final SocketRouter sockets;
     private final TraceDispatcher trace;
 
     private Simulation(Builder plan) {
@@ -69,7 +76,12 @@ public final class Simulation {
                 ImmutableMap.copyOf(plan.roles),
                 StreamKey.of(seed, "faults"),
                 plan.faults);
-        addNodes(plan, ids);
+        sockets = new SocketRouter(scheduler, nodes, network, faults, trace);
+        if (plan.programs.isEmpty()) {
+            addNodes(plan, ids);
+        } else {
+            addNodesOnSockets(plan, ids);
+        }
         plan.storages.forEach((address, storage) -> storages.add(nodes.get(address).index, nodes.size(), storage));
         for (ActionPlan action : plan.actions) {
             int index = nodes.get(action.node).index;
@@ -92,6 +104,23 @@ public final class Simulation {
                     index,
                     new SimNode(index, address, node, messages.at(address.key()), isStream ? onStreams : onDatagrams));
             scheduler.add(node.startNanos(), EventSlots.Kind.START, index, index, nodes.get(index), address.key());
+        }
+    }
+
+    private void addNodesOnSockets(Builder plan, MessageIds ids) {
+        StreamKey random = StreamKey.of(plan.seed, "node");
+        StreamKey messages = StreamKey.of(plan.seed, "messages");
+        SimNode.Services services = new SimNode.Services(scheduler, timers, sockets, storages, ids, trace, random);
+        for (int index = 0; index < nodes.size(); index++) {
+            Address address = nodes.address(index);
+            SimNode.Plan node = sockets.attach(
+                    plan.nodes.get(index),
+                    Objects.requireNonNull(plan.hosts.get(address), "beside programs, every node needs a host"),
+                    Optional.ofNullable(plan.programs.get(address)),
+                    new Rng(StreamKey.of(plan.seed, "ports").with(address.key())));
+            nodes.set(index, new SimNode(index, address, node, messages.at(address.key()), services));
+            long beforeFaults = (long) index - nodes.size();
+            scheduler.add(node.startNanos(), EventSlots.Kind.LAUNCH, index, index, nodes.get(index), beforeFaults);
         }
     }
 
@@ -145,7 +174,8 @@ public final class Simulation {
         switch (EventSlots.kind(header)) {
             case DELIVER -> throw new AssertionError("unexpected DELIVER event");
             case SEGMENT -> streams.onEvent((Segment) subject);
-            case START -> node.start();
+            case START, LAUNCH -> node.start();
+            case TASK -> ((Runnable) subject).run();
             case ACTION -> act(node, subject);
             case STORED -> storages.deliver(node, subject);
             case FAULT -> faults.begin((FaultInjector.ScheduledFault) subject);
@@ -162,6 +192,11 @@ public final class Simulation {
             trace.emit(Kind.ACTION, scheduler.now(), node.address, message);
             node.onMessage(CLIENT, message);
         }
+    }
+
+    /** The programs that are up. The caller closes them after the run. Internal, like {@link Program}. */
+    public List<Program> programs() {
+        return sockets.programs();
     }
 
     /** The number of events processed. */
@@ -187,6 +222,8 @@ public final class Simulation {
         private final Seed seed;
         private final List<SimNode.Plan> nodes = new ArrayList<>();
         private final Map<Address, Storage<Object>> storages = new LinkedHashMap<>();
+        private final Map<Address, Function<Machine, Program>> programs = new LinkedHashMap<>();
+        private final Map<Address, HostPlan> hosts = new LinkedHashMap<>();
         private final List<ActionPlan> actions = new ArrayList<>();
         private final List<TraceSink> sinks = new ArrayList<>();
         private final Map<String, RoleTracker> roles = new LinkedHashMap<>();
@@ -232,6 +269,18 @@ public final class Simulation {
                     (Transport<Object>) transport,
                     clock,
                     startAt.toNanos()));
+            return this;
+        }
+
+        /** Lets a node run a program in the place of its actor. Internal, like {@link Program}. */
+        public Builder program(Address node, Function<Machine, Program> factory) {
+            programs.put(node, factory);
+            return this;
+        }
+
+        /** Sets how programs reach a node. Required for all nodes if one runs a program. Internal, like {@link Program}. */
+        public Builder host(Address node, HostPlan host) {
+            hosts.put(node, host);
             return this;
         }
 

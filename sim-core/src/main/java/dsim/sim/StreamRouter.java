@@ -6,6 +6,7 @@ import dsim.codec.Transport;
 import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
 import dsim.network.Network;
+import dsim.sim.socket.Retransmission;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
@@ -22,8 +23,6 @@ import java.util.Map;
  */
 final class StreamRouter implements Router {
 
-    private static final long FIRST_TIMEOUT_NANOS = 200_000_000L;
-    private static final long LONGEST_TIMEOUT_NANOS = 3_200_000_000L;
     private static final long GIVE_UP_NANOS = 15_000_000_000L;
     private static final int FIRST_EPHEMERAL_PORT = 49152;
     private static final int EPHEMERAL_PORTS = 65536 - FIRST_EPHEMERAL_PORT;
@@ -173,8 +172,7 @@ final class StreamRouter implements Router {
     private void retransmitOrGiveUp(Segment segment, long now) {
         if (now - segment.firstSentAt < GIVE_UP_NANOS) {
             segment.isArriving = false;
-            long timeout = FIRST_TIMEOUT_NANOS << Math.min(segment.transmissions - 1, 10);
-            schedule(segment, now + Math.min(LONGEST_TIMEOUT_NANOS, timeout), segment.to);
+            schedule(segment, now + Retransmission.timeoutNanos(segment.transmissions), segment.to);
             return;
         }
         disconnect(segment.from, DisconnectReason.TIMED_OUT);

@@ -16,7 +16,7 @@ public final class MessageTypes {
     }
 
     public static String nameOf(Object message) {
-        return of(message).getSimpleName();
+        return message instanceof Payload payload ? payload.type() : of(message).getSimpleName();
     }
 
     /**

@@ -1,0 +1,172 @@
+package dsim.sim;
+
+import dsim.actor.Actor;
+import dsim.actor.ActorFactory;
+import dsim.actor.Address;
+import dsim.network.DeliveryTimes;
+import dsim.network.Network;
+import dsim.random.Rng;
+import dsim.sim.socket.ActorSockets;
+import dsim.sim.socket.Host;
+import dsim.sim.socket.HostPlan;
+import dsim.sim.socket.Hosts;
+import dsim.sim.socket.Kernel;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.Packet;
+import dsim.sim.socket.Program;
+import dsim.trace.MessageIdentity;
+import dsim.trace.TraceDispatcher;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Carries all messages of a run that has programs: actors and programs meet on the sockets of {@link dsim.sim.socket}. */
+final class SocketRouter implements Router, Kernel {
+
+    private final Scheduler scheduler;
+    private final NodeTable nodes;
+    private final Network network;
+    private final FaultInjector faults;
+    private final TraceDispatcher trace;
+    private final Hosts all = new Hosts(this);
+    private final DeliveryTimes times = new DeliveryTimes();
+    private final MessageIdentity.Counter messages = new MessageIdentity.Counter();
+
+    /** By the index of the node. Programs and actors are there while they are up. */
+    private final List<Host> hosts = new ArrayList<>();
+
+    private final Map<Integer, ProgramDriver> programs = new TreeMap<>();
+    private final Map<Integer, ActorSockets> actors = new TreeMap<>();
+
+    SocketRouter(Scheduler scheduler, NodeTable nodes, Network network, FaultInjector faults, TraceDispatcher trace) {
+        this.scheduler = scheduler;
+        this.nodes = nodes;
+        this.network = network;
+        this.faults = faults;
+        this.trace = trace;
+    }
+
+    /**
+     * Gives the next node its sockets.
+     *
+     * @param program takes the place of the plan's actor
+     * @return the plan of a node that uses them
+     */
+    SimNode.Plan attach(SimNode.Plan plan, HostPlan reach, Optional<Function<Machine, Program>> program, Rng ports) {
+        int index = hosts.size();
+        hosts.add(all.add(nodes.address(index), reach.names(), ports));
+        ActorFactory<Object, Object> factory = context -> program.isPresent()
+                ? startProgram(nodes.get(index), program.get())
+                : startActor(nodes.get(index), reach, plan.actorFactory());
+        return new SimNode.Plan(plan.address(), factory, plan.transport(), plan.clock(), plan.startNanos());
+    }
+
+    private Actor<Object, Object> startProgram(SimNode node, Function<Machine, Program> factory) {
+        ProgramDriver driver = new ProgramDriver(node, hosts.get(node.index), this, trace, factory);
+        programs.put(node.index, driver);
+        return driver;
+    }
+
+    private Actor<Object, Object> startActor(SimNode node, HostPlan reach, ActorFactory<Object, Object> factory) {
+        ActorSockets sockets = new ActorSockets(hosts.get(node.index), node.transport(), reach.self(), node);
+        sockets.listen(reach.port());
+        actors.put(node.index, sockets);
+        node.advertise(reach.self());
+        return factory.create(node);
+    }
+
+    /** The programs that are up. */
+    List<Program> programs() {
+        return programs.values().stream().map(ProgramDriver::program).toList();
+    }
+
+    // ---- Router
+
+    private ActorSockets socketsOf(SimNode node) {
+        return Objects.requireNonNull(actors.get(node.index));
+    }
+
+    @Override
+    public void send(SimNode from, Address to, Object message) {
+        socketsOf(from).send(to, message);
+    }
+
+    @Override
+    public void close(SimNode node, Address peer) {
+        socketsOf(node).close(peer);
+    }
+
+    @Override
+    public void onCrash(SimNode node) {
+        actors.remove(node.index);
+        Optional.ofNullable(programs.remove(node.index))
+                .ifPresentOrElse(
+                        ProgramDriver::kill, () -> hosts.get(node.index).closeAll(socket -> false));
+    }
+
+    // ---- Kernel
+
+    @Override
+    public long now() {
+        return scheduler.now();
+    }
+
+    @Override
+    public void schedule(long atNanos, Address node, long key, Runnable task) {
+        scheduler.add(atNanos, EventSlots.Kind.TASK, node.index(), node.index(), task, key);
+    }
+
+    @Override
+    public long nextId(Address from, Address to) {
+        return MessageIds.ofHost(nodes.get(from.index()), to, now());
+    }
+
+    @Override
+    public DeliveryTimes route(Address from, Address to, long id, int bytes) {
+        network.route(from.index(), to.index(), now(), id, bytes, times);
+        return times;
+    }
+
+    @Override
+    public void send(Packet packet, Runnable transmission) {
+        faults.send(messages.next(packet.from(), packet.to(), packet.message()), () -> {
+            trace(TraceEvent.Kind.SEND, packet, "");
+            transmission.run();
+        });
+    }
+
+    @Override
+    public void trace(TraceEvent.Kind kind, Packet packet, String reason) {
+        if (kind == TraceEvent.Kind.DELIVER) {
+            trace.emit(kind, now(), packet.to(), packet.from(), packet.message(), packet.id(), 0, reason);
+        } else {
+            trace.emit(
+                    kind,
+                    now(),
+                    packet.from(),
+                    packet.to(),
+                    packet.message(),
+                    packet.id(),
+                    packet.bytes().size(),
+                    reason);
+        }
+    }
+
+    @Override
+    public void onArrival(Address address) {
+        SimNode node = nodes.get(address.index());
+        ProgramDriver program = programs.get(node.index);
+        if (node.state == SimNode.State.PAUSED) {
+            node.defer(() -> onArrival(address));
+        } else if (program != null) {
+            program.onArrival();
+        } else {
+            hosts.get(node.index).poll().ifPresent(event -> socketsOf(node).onEvent(event));
+        }
+    }
+}

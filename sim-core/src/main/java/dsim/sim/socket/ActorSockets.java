@@ -1,0 +1,240 @@
+package dsim.sim.socket;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Bytes;
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.actor.DisconnectReason;
+import dsim.codec.ByteSink;
+import dsim.codec.Codec;
+import dsim.codec.Decoded;
+import dsim.codec.MalformedMessageException;
+import dsim.codec.OversizeException;
+import dsim.codec.Transport;
+import dsim.network.DropReason;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Connects an actor to the sockets of its node, through the codecs that it uses live. One for each start of the node. */
+public final class ActorSockets {
+
+    /** The handlers of the actor. */
+    public interface Receiver {
+
+        void onMessage(Address from, Object message);
+
+        void onDisconnect(Address peer, DisconnectReason reason);
+    }
+
+    private static final int MAIN_SOCKET = 1;
+
+    private final Host host;
+    private final Transport<Object> transport;
+    private final Address self;
+    private final Receiver receiver;
+    private final Map<Integer, Connection> bySocket = new LinkedHashMap<>();
+    private final Map<Address, Connection> byPeer = new LinkedHashMap<>();
+
+    /** The peers of datagrams, by IP address and port. */
+    private final Map<Address, Connection> bySource = new LinkedHashMap<>();
+
+    private int sockets;
+
+    /** A connection, or the exchange of datagrams with one peer. */
+    private final class Connection {
+        private final int socket;
+        private final Codec<Object> codec = transport.codec(self);
+
+        /** The peer as the actor knows it. */
+        private final Address peer;
+
+        /** Calls that wait for the handshake. */
+        private final List<Runnable> waiting = new ArrayList<>();
+
+        private boolean isOpen;
+        private boolean isClosed;
+        private byte[] incomplete = {};
+
+        Connection(int socket, Address peer) {
+            this.socket = socket;
+            this.peer = peer;
+        }
+
+        void whenOpen(Runnable call) {
+            if (isOpen) {
+                call.run();
+            } else {
+                waiting.add(call);
+            }
+        }
+    }
+
+    public ActorSockets(Host host, Transport<Object> transport, Address self, Receiver receiver) {
+        this.host = host;
+        this.transport = transport;
+        this.self = self;
+        this.receiver = receiver;
+    }
+
+    /**
+     * Listens on a port, and under the address of the node, which parameters of actors pass on to programs.
+     *
+     * @throws ProgramException if the port is in use
+     */
+    public void listen(int port) {
+        Address ofNode = Address.of(host.resolve(host.node.host()).orElseThrow(), host.node.port());
+        for (Address address : ImmutableList.of(Address.of(Ipv4.ANY, port), ofNode)) {
+            if (host.bind(++sockets, transport.kind(), address, Host.Reuse.NONE).isEmpty()) {
+                throw new ProgramException(host.node.host() + " cannot listen on port " + address.port()
+                        + ", which another node has: give its group another 'port'");
+            }
+            host.listen(sockets);
+        }
+    }
+
+    // ---- calls of the actor
+
+    public void send(Address to, Object message) {
+        if (transport.kind() == Transport.Kind.DATAGRAM) {
+            Address target = resolve(to);
+            Connection peer = bySource.computeIfAbsent(target, any -> new Connection(MAIN_SOCKET, to));
+            encode(peer, message).ifPresent(bytes -> host.sendTo(MAIN_SOCKET, target, message, bytes));
+        } else {
+            Connection connection = byPeer.computeIfAbsent(to, this::connect);
+            encode(connection, message)
+                    .filter(bytes -> bytes.size() > 0)
+                    .ifPresent(bytes -> connection.whenOpen(() -> host.write(connection.socket, message, bytes)));
+        }
+    }
+
+    /** The address of a node stands for its first port. */
+    private Address resolve(Address to) {
+        return host.all
+                .ofNode(to.host())
+                .filter(other -> other.node.equals(to))
+                .flatMap(other -> other.firstBound(transport.kind()))
+                .orElseGet(() -> Address.of(
+                        to.host().equals(Ipv4.ANY)
+                                ? Ipv4.LOOPBACK
+                                : host.resolve(to.host()).orElse(to.host()),
+                        to.port()));
+    }
+
+    private Connection connect(Address to) {
+        Connection connection = new Connection(++sockets, to);
+        bySocket.put(connection.socket, connection);
+        host.bind(connection.socket, Transport.Kind.STREAM, Address.of(Ipv4.ANY, 0), Host.Reuse.IMPLICIT);
+        host.connect(connection.socket, resolve(to));
+        return connection;
+    }
+
+    private Optional<ByteString> encode(Connection connection, Object message) {
+        ByteSink frame = new ByteSink();
+        try {
+            connection.codec.encode(message, frame);
+            return Optional.of(ByteString.of(frame.toByteArray()));
+        } catch (OversizeException e) {
+            Kernel kernel = host.all.kernel;
+            Packet packet = new Packet(
+                    kernel.nextId(host.node, connection.peer), host.node, connection.peer, message, ByteString.empty());
+            kernel.send(packet, () -> kernel.drop(packet, DropReason.OVERSIZE));
+            return Optional.empty();
+        }
+    }
+
+    public void close(Address peer) {
+        Connection connection = byPeer.remove(peer);
+        if (connection != null) {
+            connection.isClosed = true;
+            connection.whenOpen(() -> end(connection, DisconnectReason.CLOSED));
+        }
+    }
+
+    // ---- events
+
+    public void onEvent(SocketEvent event) {
+        Connection connection = bySocket.get(event.socket());
+        if (connection != null) {
+            try {
+                onEvent(connection, event);
+            } catch (MalformedMessageException e) {
+                end(connection, DisconnectReason.MALFORMED);
+            }
+        } else if (event instanceof SocketEvent.Accepted accepted) {
+            onAccepted(new Connection(accepted.socket(), accepted.remote()));
+        } else if (event instanceof SocketEvent.Received datagram) {
+            onDatagram(datagram);
+        }
+    }
+
+    private void onAccepted(Connection connection) {
+        connection.isOpen = true;
+        bySocket.put(connection.socket, connection);
+        byPeer.put(connection.peer, connection);
+        transport.onAccept().ifPresent(message -> receiver.onMessage(connection.peer, message));
+    }
+
+    private void onDatagram(SocketEvent.Received datagram) {
+        Connection peer = bySource.computeIfAbsent(datagram.from(), from -> new Connection(MAIN_SOCKET, from));
+        try {
+            peer.codec
+                    .decode(ByteBuffer.wrap(datagram.bytes().toByteArray()))
+                    .ifPresent(decoded -> deliver(peer, decoded));
+        } catch (MalformedMessageException e) {
+            bySource.remove(datagram.from()); // the state of the codec is undefined
+        }
+    }
+
+    private void onEvent(Connection connection, SocketEvent event) throws MalformedMessageException {
+        if (event instanceof SocketEvent.Connected) {
+            connection.isOpen = true;
+            connection.waiting.forEach(Runnable::run);
+            connection.waiting.clear();
+        } else if (event instanceof SocketEvent.Received received) {
+            onBytes(
+                    connection,
+                    ByteBuffer.wrap(
+                            Bytes.concat(connection.incomplete, received.bytes().toByteArray())));
+        } else if (event instanceof SocketEvent.EndOfStream) {
+            connection
+                    .codec
+                    .decodeLast(ByteBuffer.wrap(connection.incomplete))
+                    .ifPresent(last -> deliver(connection, last));
+            end(connection, DisconnectReason.CLOSED);
+        } else if (event instanceof SocketEvent.Failed failed) {
+            end(connection, failed.reason());
+        }
+    }
+
+    private void onBytes(Connection connection, ByteBuffer in) throws MalformedMessageException {
+        int complete = 0;
+        while (in.hasRemaining() && !connection.isClosed) {
+            Optional<Decoded<Object>> decoded = connection.codec.decode(in);
+            if (decoded.isEmpty()) {
+                break;
+            }
+            complete = in.position();
+            deliver(connection, decoded.get());
+        }
+        connection.incomplete = Arrays.copyOfRange(in.array(), complete, in.capacity());
+    }
+
+    private void deliver(Connection connection, Decoded<Object> decoded) {
+        receiver.onMessage(decoded.from().orElse(connection.peer), decoded.message());
+    }
+
+    private void end(Connection connection, DisconnectReason reason) {
+        bySocket.remove(connection.socket);
+        byPeer.remove(connection.peer, connection);
+        host.close(connection.socket, reason == DisconnectReason.MALFORMED);
+        if (!connection.isClosed) {
+            connection.isClosed = true;
+            receiver.onDisconnect(connection.peer, reason);
+        }
+    }
+}

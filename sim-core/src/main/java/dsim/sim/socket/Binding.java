@@ -1,0 +1,52 @@
+package dsim.sim.socket;
+
+import dsim.actor.Address;
+import dsim.codec.Transport;
+
+/** A socket that has a port. */
+final class Binding {
+
+    final Host host;
+    final int socket;
+    final Transport.Kind kind;
+    final Address local;
+    final Host.Reuse reuse;
+    boolean isListening;
+
+    Binding(Host host, int socket, Transport.Kind kind, Address local, Host.Reuse reuse) {
+        this.host = host;
+        this.socket = socket;
+        this.kind = kind;
+        this.local = local;
+        this.reuse = reuse;
+    }
+
+    boolean isWildcard() {
+        return local.host().equals(Ipv4.ANY);
+    }
+
+    /** Whether it takes a datagram or a connection request that has reached its node under an address. */
+    boolean accepts(String ip) {
+        boolean isAddressed = isWildcard() || local.host().equals(ip) || isExternal(ip) && isExternal(local.host());
+        return isAddressed && (isListening || kind == Transport.Kind.DATAGRAM);
+    }
+
+    private static boolean isExternal(String ip) {
+        return !Ipv4.isLoopback(ip) && !Ipv4.isGroup(ip);
+    }
+
+    /** Whether it keeps a later socket from binding the same port. */
+    boolean excludes(Binding later) {
+        boolean overlaps = isWildcard() || later.isWildcard() || local.equals(later.local);
+        boolean isShared = reuse == Host.Reuse.PORT && later.reuse == Host.Reuse.PORT
+                || reuse != Host.Reuse.NONE && later.reuse != Host.Reuse.NONE && !isListening;
+        return overlaps && !isShared && reuse != Host.Reuse.IMPLICIT && host.sharesMachineWith(later.host);
+    }
+
+    /** The source address of what it sends to an address. */
+    Address source(Address to) {
+        return isWildcard() || Ipv4.isGroup(local.host())
+                ? Address.of(Ipv4.isLoopback(to.host()) ? Ipv4.LOOPBACK : host.ip(), local.port())
+                : local;
+    }
+}

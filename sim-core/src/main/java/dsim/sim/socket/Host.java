@@ -1,0 +1,224 @@
+package dsim.sim.socket;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.codec.Transport;
+import dsim.network.DropReason;
+import dsim.random.Rng;
+import dsim.trace.TraceEvent;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntPredicate;
+
+/**
+ * The sockets of one node. The caller numbers them from 1, and binds each before it listens, connects or sends. Receive buffers
+ * are the caller's. Addresses are IP addresses with ports.
+ */
+public final class Host {
+
+    /** Which other sockets may have the same port. */
+    public enum Reuse {
+        NONE,
+        /** {@code SO_REUSEADDR}. */
+        ADDRESS,
+        /** {@code SO_REUSEPORT}. */
+        PORT,
+        /** The port was bound only to send from it. It never keeps a server from starting. */
+        IMPLICIT
+    }
+
+    private record Arrival(SocketEvent event, Optional<Packet> packet) {}
+
+    final Hosts all;
+    final Address node;
+    private final ImmutableList<String> aliases;
+    private final ImmutableList<String> ips;
+    private final Rng random;
+    private final Map<Integer, Binding> bindings = new LinkedHashMap<>();
+    private final Map<Integer, TcpEndpoint> connections = new LinkedHashMap<>();
+    private final Deque<Arrival> inbox = new ArrayDeque<>();
+
+    /** The first address of each kind that the latest process has bound, in the order of binding. */
+    private final Map<Transport.Kind, Address> firstBound = new LinkedHashMap<>();
+
+    private boolean hasEnded;
+    private int accepted;
+
+    Host(Hosts all, Address node, ImmutableList<String> aliases, ImmutableList<String> ips, Rng random) {
+        this.all = all;
+        this.node = node;
+        this.aliases = aliases;
+        this.ips = ips;
+        this.random = random;
+    }
+
+    // ---- names
+
+    public String name() {
+        return aliases.stream()
+                .filter(alias -> !Ipv4.isAddress(alias))
+                .findFirst()
+                .orElse(node.host());
+    }
+
+    public String ip() {
+        return ips.get(0);
+    }
+
+    boolean has(String ip) {
+        return ips.contains(ip);
+    }
+
+    /** Nodes without host names of their own are on one machine. */
+    boolean sharesMachineWith(Host other) {
+        return aliases.isEmpty() && other.aliases.isEmpty() || ip().equals(other.ip());
+    }
+
+    /** The IP address of a host name. */
+    public Optional<String> resolve(String name) {
+        return all.names.resolve(name);
+    }
+
+    /** The host name of an IP address; empty if no node has the address. */
+    public Optional<String> nameOf(String ip) {
+        return Ipv4.isLoopback(ip)
+                ? Optional.of("localhost")
+                : all.names.owner(ip).map(Host::name);
+    }
+
+    /** The first port that a node has bound. It is known until a later process of the node binds one. */
+    public Optional<Integer> firstPortOf(String nodeName) {
+        return all.ofNode(nodeName)
+                .flatMap(host -> host.firstBound.values().stream().findFirst())
+                .map(Address::port);
+    }
+
+    /** Where others reach the first socket of a kind. */
+    Optional<Address> firstBound(Transport.Kind kind) {
+        return Optional.ofNullable(firstBound.get(kind));
+    }
+
+    // ---- calls
+
+    public boolean mayBind(String ip) {
+        return has(ip) || ip.equals(Ipv4.ANY) || Ipv4.isLoopback(ip) || Ipv4.isGroup(ip);
+    }
+
+    /**
+     * Binds a socket.
+     *
+     * @param local with port 0 for any free port
+     * @return the port; empty if it is in use
+     */
+    public OptionalInt bind(int socket, Transport.Kind kind, Address local, Reuse reuse) {
+        OptionalInt port = local.port() == 0 ? all.ports.free(kind, random) : OptionalInt.of(local.port());
+        Binding binding = new Binding(this, socket, kind, Address.of(local.host(), port.orElse(0)), reuse);
+        if (port.isEmpty() || !all.ports.add(binding)) {
+            return OptionalInt.empty();
+        }
+        bindings.put(socket, binding);
+        if (reuse != Reuse.IMPLICIT) {
+            if (hasEnded) {
+                firstBound.clear();
+                hasEnded = false;
+            }
+            firstBound.putIfAbsent(kind, binding.source(Address.of(aliases.isEmpty() ? Ipv4.LOOPBACK : ip(), 0)));
+        }
+        return port;
+    }
+
+    private Binding binding(int socket) {
+        return Objects.requireNonNull(bindings.get(socket), "the socket is not bound");
+    }
+
+    public void listen(int socket) {
+        binding(socket).isListening = true;
+    }
+
+    /** Opens a connection. The outcome is an event. */
+    public void connect(int socket, Address to) {
+        TcpEndpoint endpoint = new TcpEndpoint(this, socket, binding(socket).source(to), to);
+        connections.put(socket, endpoint);
+        endpoint.connect();
+    }
+
+    /** Sends bytes on an open connection. The message stands for them in the trace. */
+    public void write(int socket, Object message, ByteString bytes) {
+        Optional.ofNullable(connections.get(socket)).ifPresent(endpoint -> endpoint.write(message, bytes));
+    }
+
+    /** Sends a datagram. The message stands for it in the trace. */
+    public void sendTo(int socket, Address to, Object message, ByteString bytes) {
+        new UdpDatagram(binding(socket), to, message, bytes).send();
+    }
+
+    /** Ends the sending half of a connection. */
+    public void shutdown(int socket) {
+        Optional.ofNullable(connections.get(socket)).ifPresent(TcpEndpoint::shutdown);
+    }
+
+    /** Closes a socket. A connection ends in order, or with a reset. */
+    public void close(int socket, boolean resets) {
+        Optional.ofNullable(bindings.remove(socket)).ifPresent(all.ports::remove);
+        Optional.ofNullable(connections.remove(socket)).ifPresent(endpoint -> endpoint.close(resets));
+    }
+
+    /** Closes all sockets, since their process has ended. */
+    public void closeAll(IntPredicate hasUnread) {
+        hasEnded = true;
+        for (Arrival arrival = inbox.poll(); arrival != null; arrival = inbox.poll()) {
+            arrival.packet.ifPresent(this::drop);
+            if (arrival.packet.isPresent() || arrival.event instanceof SocketEvent.Accepted) {
+                close(arrival.event.socket(), true);
+            }
+        }
+        for (int socket : ImmutableList.copyOf(Sets.union(bindings.keySet(), connections.keySet()))) {
+            close(socket, hasUnread.test(socket));
+        }
+    }
+
+    // ---- events
+
+    /** Takes the next event. A message counts as delivered now. */
+    public Optional<SocketEvent> poll() {
+        for (Arrival arrival = inbox.poll(); arrival != null; arrival = inbox.poll()) {
+            int socket = arrival.event.socket();
+            if (bindings.containsKey(socket) || connections.containsKey(socket)) {
+                arrival.packet.ifPresent(packet -> all.kernel.trace(TraceEvent.Kind.DELIVER, packet, ""));
+                return Optional.of(arrival.event);
+            }
+            arrival.packet.ifPresent(this::drop);
+        }
+        return Optional.empty();
+    }
+
+    void post(SocketEvent event, Optional<Packet> packet) {
+        inbox.add(new Arrival(event, packet));
+        all.kernel.onArrival(node);
+    }
+
+    /** Drops a message for which there is no socket. */
+    void drop(Packet packet) {
+        all.kernel.drop(packet, hasEnded && bindings.isEmpty() ? DropReason.DOWN : DropReason.CLOSED);
+    }
+
+    boolean isOpen(Binding binding) {
+        return bindings.get(binding.socket) == binding;
+    }
+
+    /** The number of the next incoming connection. */
+    int nextAccepted() {
+        return --accepted;
+    }
+
+    void add(int socket, TcpEndpoint endpoint) {
+        connections.put(socket, endpoint);
+    }
+}

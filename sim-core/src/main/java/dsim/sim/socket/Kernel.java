@@ -1,0 +1,39 @@
+package dsim.sim.socket;
+
+import dsim.actor.Address;
+import dsim.network.DeliveryTimes;
+import dsim.network.DropReason;
+import dsim.trace.TraceEvent;
+
+/** What sockets need of the simulation. Nodes are given by addresses that carry their index. */
+public interface Kernel {
+
+    /** True time since the run began, in nanoseconds. */
+    long now();
+
+    /**
+     * Schedules a task at a node.
+     *
+     * @param key orders the tasks of one instant
+     */
+    void schedule(long atNanos, Address node, long key, Runnable task);
+
+    /** The id of the next packet between two nodes. */
+    long nextId(Address from, Address to);
+
+    /** Asks the network when the copies of a packet arrive. The result is valid until the next call. */
+    DeliveryTimes route(Address from, Address to, long id, int bytes);
+
+    /** Traces the sending of a message, and transmits it while the faults of this single message are in force. */
+    void send(Packet packet, Runnable transmission);
+
+    /** Traces what happens to a message after it was sent. */
+    void trace(TraceEvent.Kind kind, Packet packet, String reason);
+
+    default void drop(Packet packet, DropReason reason) {
+        trace(TraceEvent.Kind.DROP, packet, reason.toString());
+    }
+
+    /** Reports that {@link Host#poll} has an event for a node. */
+    void onArrival(Address node);
+}

@@ -1,0 +1,38 @@
+package dsim.sim.socket;
+
+import dsim.actor.Address;
+import dsim.actor.Observation;
+import dsim.random.Rng;
+import java.time.Duration;
+import java.time.Instant;
+
+/** What a {@link Program} can know and do. Clocks, random numbers and observations are those of {@link dsim.actor.Context}. */
+public interface Machine {
+
+    Address self();
+
+    Instant now();
+
+    Duration uptime();
+
+    void adjustClock(Duration by);
+
+    Rng random(String purpose);
+
+    void emit(Observation observation);
+
+    /** The names and sockets of the node. */
+    Host host();
+
+    /** How often a restart has destroyed the files of the node. */
+    int disksLost();
+
+    /** Runs the program again at this uptime, unless an event runs it before. */
+    void wakeAt(Duration uptime);
+
+    /** Takes the node down when the program has run. */
+    void exit();
+
+    /** The exception that ends the run because the program has exceeded a limit. */
+    RuntimeException limitReached(String message);
+}

@@ -1,0 +1,242 @@
+package dsim.sim.socket;
+
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.actor.DisconnectReason;
+import dsim.codec.Transport;
+import dsim.network.DeliveryTimes;
+import dsim.network.DropReason;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One side of a TCP connection. As in an operating system, it works while its process is paused, and still sends what was written
+ * after the process has ended. Only data is traced.
+ *
+ * <p>Acknowledgements of data are not modelled: the sender knows at once that a segment is lost, and repeats it after a timeout.
+ */
+final class TcpEndpoint {
+
+    /** When Linux gives up, with the defaults of {@code tcp_syn_retries} and {@code tcp_retries2}. */
+    private static final long CONNECT_NANOS_MAX = 127_000_000_000L;
+
+    private static final long SEND_NANOS_MAX = 924_000_000_000L;
+    private static final int HEADER_BYTES = 40;
+    private static final Transport.Kind TCP = Transport.Kind.STREAM;
+
+    private final Host host;
+    private final Kernel kernel;
+    private final int socket;
+    private final Address local;
+    private final Address remote;
+
+    /** The node of the other side, once it is known. */
+    private Address peerNode;
+
+    /** The other side, from the handshake on. */
+    private @Nullable TcpEndpoint peer;
+
+    private int sent;
+    private int received;
+
+    /** The effects of segments that arrived out of order, by sequence number. */
+    private final Map<Integer, Runnable> early = new TreeMap<>();
+
+    private boolean hasSentFin;
+    private boolean hasSentReset;
+
+    /** Whether the process gets no more events. */
+    private boolean isClosed;
+
+    private boolean hasFailed;
+
+    TcpEndpoint(Host host, int socket, Address local, Address remote) {
+        this.host = host;
+        this.kernel = host.all.kernel;
+        this.socket = socket;
+        this.local = local;
+        this.remote = remote;
+        this.peerNode = remote;
+    }
+
+    // ---- handshake
+
+    /** Sends the request. If no node has the port, a server that starts at this instant may still bind it. */
+    void connect() {
+        if (!sendSyn()) {
+            kernel.schedule(kernel.now() + Hosts.LOCAL_NANOS, host.node, nextId(), () -> {
+                if (!sendSyn()) {
+                    fail(
+                            host.nameOf(remote.host()).isPresent()
+                                    ? DisconnectReason.REFUSED
+                                    : DisconnectReason.UNRESOLVED);
+                }
+            });
+        }
+    }
+
+    private boolean sendSyn() {
+        Optional<Host> server = host.all.route(host, TCP, remote);
+        server.ifPresent(found -> {
+            peerNode = found.node;
+            sendControl(() -> answerSyn(found));
+        });
+        return server.isPresent();
+    }
+
+    /** The answer is a segment of this side's handshake, since this side repeats its request until it has one. */
+    private void answerSyn(Host server) {
+        Optional<Binding> listener = host.all.ports.at(server, TCP, remote);
+        Runnable answer = () -> listener.ifPresentOrElse(this::onSynAck, () -> fail(DisconnectReason.REFUSED));
+        new Segment(peerNode, host.node, kernel.nextId(peerNode, host.node), Optional.empty(), answer).transmit();
+    }
+
+    private void onSynAck(Binding listener) {
+        if (!isClosed) {
+            TcpEndpoint server = new TcpEndpoint(listener.host, listener.host.nextAccepted(), remote, local);
+            server.peer = this;
+            server.peerNode = host.node;
+            peer = server;
+            sendControl(inOrder(other -> other.onAck(listener)));
+            post(new SocketEvent.Connected(socket));
+        }
+    }
+
+    private void onAck(Binding listener) {
+        if (host.isOpen(listener)) {
+            host.add(socket, this);
+            post(new SocketEvent.Accepted(socket, listener.socket, local, remote));
+        } else {
+            close(true);
+        }
+    }
+
+    // ---- data and the end
+
+    void write(Object message, ByteString bytes) {
+        Packet packet = new Packet(nextId(), host.node, peerNode, message, bytes);
+        Runnable effect = inOrder(other -> other.onData(packet));
+        kernel.send(packet, new Segment(host.node, peerNode, packet.id(), Optional.of(packet), effect)::transmit);
+    }
+
+    private void onData(Packet packet) {
+        if (!isClosed) {
+            host.post(new SocketEvent.Received(socket, remote, local, packet.bytes()), Optional.of(packet));
+            return;
+        }
+        host.drop(packet);
+        if (hasFailed) {
+            resetOutOfOrder();
+        } else {
+            close(true);
+        }
+    }
+
+    /** Resets the peer of a connection that has timed out here. Earlier segments will never arrive. */
+    private void resetOutOfOrder() {
+        TcpEndpoint other = Objects.requireNonNull(peer);
+        long id = nextId();
+        DeliveryTimes times = kernel.route(host.node, peerNode, id, HEADER_BYTES);
+        if (times.copies() > 0) {
+            kernel.schedule(times.first(), peerNode, id, () -> other.fail(DisconnectReason.RESET));
+        }
+    }
+
+    void shutdown() {
+        if (!hasSentFin) {
+            hasSentFin = true;
+            sendControl(inOrder(other -> other.post(new SocketEvent.EndOfStream(other.socket))));
+        }
+    }
+
+    void close(boolean resets) {
+        isClosed = true;
+        if (peer == null) {
+            hasFailed = true;
+        } else if (!resets) {
+            shutdown();
+        } else if (!hasSentReset) {
+            hasSentReset = true;
+            sendControl(inOrder(other -> other.fail(DisconnectReason.RESET)));
+        }
+    }
+
+    private void fail(DisconnectReason reason) {
+        hasFailed = true;
+        post(new SocketEvent.Failed(socket, peerNode, reason));
+        isClosed = true;
+    }
+
+    private void post(SocketEvent event) {
+        if (!isClosed) {
+            host.post(event, Optional.empty());
+        }
+    }
+
+    // ---- segments
+
+    private long nextId() {
+        return kernel.nextId(host.node, peerNode);
+    }
+
+    /** The arrival of the next segment: its effect on the other side waits for all segments before it. */
+    private Runnable inOrder(Consumer<TcpEndpoint> effect) {
+        TcpEndpoint other = Objects.requireNonNull(peer, "the connection is not open");
+        int sequence = sent++;
+        return () -> {
+            other.early.put(sequence, () -> effect.accept(other));
+            for (Runnable next = other.early.remove(other.received);
+                    next != null;
+                    next = other.early.remove(other.received)) {
+                other.received++;
+                next.run();
+            }
+        };
+    }
+
+    private void sendControl(Runnable arrival) {
+        new Segment(host.node, peerNode, nextId(), Optional.empty(), arrival).transmit();
+    }
+
+    /** A segment that this side repeats until it arrives or the connection fails. */
+    private final class Segment {
+
+        private final Address from;
+        private final Address to;
+        private final long id;
+        private final Optional<Packet> data;
+        private final Runnable arrival;
+        private final long giveUpAt = kernel.now() + (peer == null ? CONNECT_NANOS_MAX : SEND_NANOS_MAX);
+        private int transmissions;
+
+        Segment(Address from, Address to, long id, Optional<Packet> data, Runnable arrival) {
+            this.from = from;
+            this.to = to;
+            this.id = id;
+            this.data = data;
+            this.arrival = arrival;
+        }
+
+        void transmit() {
+            if (kernel.now() >= giveUpAt) {
+                fail(DisconnectReason.TIMED_OUT);
+            }
+            if (hasFailed) {
+                data.ifPresent(packet -> kernel.drop(packet, DropReason.CLOSED));
+                return;
+            }
+            int bytes = HEADER_BYTES + data.map(packet -> packet.bytes().size()).orElse(0);
+            DeliveryTimes times = kernel.route(from, to, id + transmissions++, bytes);
+            if (times.copies() > 0) {
+                kernel.schedule(times.first(), to, id, arrival);
+            } else {
+                long next = Math.min(giveUpAt, kernel.now() + Retransmission.timeoutNanos(transmissions));
+                kernel.schedule(next, from, id, this::transmit);
+            }
+        }
+    }
+}
