@@ -18,11 +18,11 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.KnownLeader;
+import dsim.algorithms.election.LeaderProbes;
 import dsim.algorithms.election.Member;
 import dsim.algorithms.election.PendingTimer;
 import dsim.algorithms.election.ProcessId;
 import java.util.LinkedHashSet;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -41,8 +41,7 @@ import java.util.Set;
  *   <li>An announcement from a lower node triggers an election.
  *   <li>An ELECTION that arrives within {@link Bully.Config#answerWithin} after an election belongs to that election: it is
  *       answered, and triggers nothing.
- *   <li>A follower probes its leader, and only a leader answers. A leader probes the nodes above it, so that two leaders find
- *       each other after a partition.
+ *   <li>Between elections, {@link LeaderProbes} detect a failed leader, and a second one.
  * </ul>
  *
  * <p>Assumptions: crash faults only; ids are known and distinct. Known limits: two nodes may lead while messages take longer
@@ -73,6 +72,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
 
     private final KnownLeader leader;
     private final PendingTimer<Timer> timer;
+    private final LeaderProbes<BullyMessage, Timer> probes;
 
     /**
      * One node.
@@ -87,6 +87,19 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         this.context = context;
         this.leader = new KnownLeader(self, context);
         this.timer = new PendingTimer<>(context);
+        this.probes = new LeaderProbes<>(
+                new LeaderProbes.Protocol<>(
+                        new Probe(),
+                        new ProbeAnswer(),
+                        Timer.NEXT_PROBE,
+                        Timer.PROBE_TIMEOUT,
+                        config.probeEvery(),
+                        config.answerWithin()),
+                electorate,
+                context,
+                leader,
+                timer,
+                this::elect);
         this.above = electorate.above(self);
     }
 
@@ -102,7 +115,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         context.emit(new Joined(self, electorate.order()));
         if (isFirstLife && config.initialLeader() == InitialLeader.HIGHEST) {
             leader.accept(electorate.highest().id());
-            rest();
+            probes.schedule();
         } else if (config.options().electOnStart()) {
             elect();
         }
@@ -117,9 +130,9 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         } else if (message instanceof Coordinator announcement) {
             onCoordinator(announcement.leader());
         } else if (message instanceof Probe) {
-            onProbe(from);
+            probes.onProbe(from);
         } else if (message instanceof ProbeAnswer) {
-            onProbeAnswer();
+            probes.onAnswer();
         } else if (message instanceof StartElection) {
             onStartElection();
         } else {
@@ -149,22 +162,6 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         }
     }
 
-    private void onProbe(Address from) {
-        if (leader.isSelf()) {
-            context.send(from, new ProbeAnswer());
-        }
-    }
-
-    private void onProbeAnswer() {
-        if (timer.isFor(Timer.PROBE_TIMEOUT)) {
-            if (leader.isSelf()) {
-                elect();
-            } else {
-                rest();
-            }
-        }
-    }
-
     private void onStartElection() {
         if (!isElecting()) {
             leader.lose();
@@ -178,9 +175,9 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         switch (fired) {
             case ANSWER_TIMEOUT -> lead();
             case COORDINATOR_TIMEOUT -> repeatElection();
-            case GRACE_PERIOD -> rest();
-            case NEXT_PROBE -> probe();
-            case PROBE_TIMEOUT -> onNoProbeAnswer();
+            case GRACE_PERIOD -> probes.schedule();
+            case NEXT_PROBE -> probes.send();
+            case PROBE_TIMEOUT -> probes.onTimeout();
         }
     }
 
@@ -192,18 +189,8 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
             if (disconnected.size() == above.size()) {
                 lead();
             }
-        } else if (timer.isFor(Timer.PROBE_TIMEOUT) && !leader.isSelf() && isAmong(probed(), peer)) {
-            onNoProbeAnswer();
-        }
-    }
-
-    /** For a follower its leader has failed; for a leader there is no other. */
-    private void onNoProbeAnswer() {
-        if (leader.isSelf()) {
-            rest();
         } else {
-            leader.lose();
-            elect();
+            probes.onDisconnect(peer);
         }
     }
 
@@ -239,32 +226,6 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
             context.send(member.address(), announcement);
         }
         timer.set(Timer.GRACE_PERIOD, config.answerWithin());
-    }
-
-    private void probe() {
-        Probe probe = new Probe();
-        for (Member member : probed()) {
-            context.send(member.address(), probe);
-        }
-        timer.set(Timer.PROBE_TIMEOUT, config.answerWithin());
-    }
-
-    /** Waits for the next probe, if there is a node to probe. */
-    private void rest() {
-        timer.cancel();
-        if (config.probeEvery().isPresent() && !probed().isEmpty()) {
-            timer.set(Timer.NEXT_PROBE, config.probeEvery().get());
-        }
-    }
-
-    /** A follower probes its leader. A leader probes the higher nodes, which were dead when it began to lead. */
-    private ImmutableList<Member> probed() {
-        if (leader.isSelf()) {
-            return above;
-        }
-        Optional<Member> known =
-                leader.id().isPresent() ? electorate.of(leader.id().get()) : Optional.empty();
-        return known.isPresent() ? ImmutableList.of(known.get()) : ImmutableList.of();
     }
 
     private boolean isElecting() {

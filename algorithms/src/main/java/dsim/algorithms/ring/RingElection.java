@@ -13,6 +13,7 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.KnownLeader;
+import dsim.algorithms.election.LeaderProbes;
 import dsim.algorithms.election.Member;
 import dsim.algorithms.election.PendingTimer;
 import dsim.algorithms.election.ProcessId;
@@ -46,7 +47,7 @@ import java.util.Map;
  *   <li>Laps are numbered. A node forwards each lap once, and none that is older than the latest of the same starter.
  *   <li>A lap also ends at the first node that finds itself in the list, since the starter may have crashed meanwhile.
  *   <li>An election without an announcement is repeated.
- *   <li>A follower probes its leader, and only a leader answers. A leader probes the nodes above it.
+ *   <li>Between elections, {@link LeaderProbes} detect a failed leader, and a second one.
  * </ul>
  *
  * <p>Assumptions: crash faults only; every node knows the ring. Known limits: a live node that is skipped because a message was
@@ -86,6 +87,7 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
     private Lap lap;
     private final KnownLeader leader;
     private final PendingTimer<Timer> timer;
+    private final LeaderProbes<RingMessage, Timer> probes;
 
     /**
      * One node.
@@ -100,6 +102,19 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
         this.context = context;
         this.leader = new KnownLeader(self, context);
         this.timer = new PendingTimer<>(context);
+        this.probes = new LeaderProbes<>(
+                new LeaderProbes.Protocol<>(
+                        new Probe(),
+                        new ProbeAnswer(),
+                        new NextProbe(),
+                        new ProbeTimeout(),
+                        config.probeEvery(),
+                        config.answerWithin()),
+                electorate,
+                context,
+                leader,
+                timer,
+                this::elect);
         this.successors = electorate.successors(self);
         this.lap = new Lap(self, 0);
     }
@@ -117,7 +132,7 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
         context.emit(new Joined(self, electorate.order()));
         if (isFirstLife && config.initialLeader() == InitialLeader.HIGHEST) {
             leader.accept(electorate.highest().id());
-            rest();
+            probes.schedule();
         } else if (config.options().electOnStart()) {
             elect();
         }
@@ -132,9 +147,9 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
         } else if (message instanceof Ack ack) {
             onAck(ack);
         } else if (message instanceof Probe) {
-            onProbe(from);
+            probes.onProbe(from);
         } else if (message instanceof ProbeAnswer) {
-            onProbeAnswer();
+            probes.onAnswer();
         } else if (message instanceof StartElection) {
             onStartElection();
         } else {
@@ -160,7 +175,7 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
     private void announce(Lap announcing, ImmutableList<ProcessId> up) {
         if (isNew(announcing)) {
             leader.accept(up.stream().max(electorate.order()).orElseThrow());
-            rest();
+            probes.schedule();
             ImmutableSet<ProcessId> live = ImmutableSet.copyOf(up);
             ImmutableList<Member> next = successors.stream()
                     .filter(member -> live.contains(member.id()))
@@ -195,22 +210,6 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
         context.cancelTimer(new AckTimeout(ack.lap()));
     }
 
-    private void onProbe(Address from) {
-        if (leader.isSelf()) {
-            context.send(from, new ProbeAnswer());
-        }
-    }
-
-    private void onProbeAnswer() {
-        if (timer.isFor(new ProbeTimeout())) {
-            if (leader.isSelf()) {
-                elect();
-            } else {
-                rest();
-            }
-        }
-    }
-
     private void onStartElection() {
         if (!timer.isFor(new CoordinatorTimeout())) {
             leader.lose();
@@ -226,9 +225,9 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
             context.emit(new ElectionRestarted());
             startLap();
         } else if (fired instanceof NextProbe) {
-            probe();
+            probes.send();
         } else if (fired instanceof ProbeTimeout) {
-            onNoProbeAnswer();
+            probes.onTimeout();
         } else {
             throw new AssertionError("unhandled: " + fired);
         }
@@ -243,21 +242,7 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
                 skip(sent);
             }
         });
-        if (timer.isFor(new ProbeTimeout())
-                && !leader.isSelf()
-                && probed().stream().anyMatch(member -> member.address().equals(peer))) {
-            onNoProbeAnswer();
-        }
-    }
-
-    /** For a follower its leader has failed; for a leader there is no other. */
-    private void onNoProbeAnswer() {
-        if (leader.isSelf()) {
-            rest();
-        } else {
-            leader.lose();
-            elect();
-        }
+        probes.onDisconnect(peer);
     }
 
     private void elect() {
@@ -286,26 +271,6 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
         if (message != null && message.next().size() > 1 && !isStuck) {
             forward(sent, message.skipping());
         }
-    }
-
-    private void probe() {
-        probed().forEach(member -> context.send(member.address(), new Probe()));
-        timer.set(new ProbeTimeout(), config.answerWithin());
-    }
-
-    /** Waits for the next probe, if there is a node to probe. */
-    private void rest() {
-        timer.cancel();
-        if (!probed().isEmpty()) {
-            config.probeEvery().ifPresent(every -> timer.set(new NextProbe(), every));
-        }
-    }
-
-    /** A follower probes its leader. A leader probes the higher nodes, which were dead when it began to lead. */
-    private ImmutableList<Member> probed() {
-        return leader.isSelf()
-                ? electorate.above(self)
-                : leader.id().flatMap(electorate::of).map(ImmutableList::of).orElse(ImmutableList.of());
     }
 
     /**

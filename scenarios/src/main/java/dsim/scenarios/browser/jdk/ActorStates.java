@@ -5,10 +5,12 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +31,9 @@ public final class ActorStates implements TraceSink {
 
     private final Set<Address> down = new LinkedHashSet<>();
 
+    /** The parts of the current actor so far. They are not repeated inside other parts that refer to them. */
+    private final List<Object> shown = new ArrayList<>();
+
     /** Begins with the next run. */
     public ActorStates() {
         CURRENT.clear();
@@ -46,15 +51,18 @@ public final class ActorStates implements TraceSink {
     /** The values of the fields by node and name; a node that is down has none. */
     public ImmutableMap<String, ImmutableMap<String, String>> all() {
         ImmutableMap.Builder<String, ImmutableMap<String, String>> all = ImmutableMap.builder();
-        CURRENT.forEach(
-                (node, actor) -> all.put(node.host(), down.contains(node) ? ImmutableMap.of() : fields(actor, 0)));
+        CURRENT.forEach((node, actor) -> {
+            shown.clear();
+            all.put(node.host(), down.contains(node) ? ImmutableMap.of() : fields(actor, 0));
+        });
         return all.buildKeepingLast();
     }
 
-    private static ImmutableMap<String, String> fields(Object value, int depth) {
+    private ImmutableMap<String, String> fields(Object value, int depth) {
         ImmutableMap.Builder<String, String> fields = ImmutableMap.builder();
         for (RecordComponent field : TypeTable.components(value.getClass())) {
-            String text = text(field.getAccessor().call(value), depth + 1);
+            Object part = field.getAccessor().call(value);
+            String text = shown.contains(part) ? CONSTANT : text(part, depth + 1);
             if (!text.equals(CONSTANT)) {
                 fields.put(field.getName(), text);
             }
@@ -62,12 +70,12 @@ public final class ActorStates implements TraceSink {
         return fields.buildKeepingLast();
     }
 
-    private static String text(@Nullable Object value, int depth) {
+    private String text(@Nullable Object value, int depth) {
         String text = complete(value, depth);
         return text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text;
     }
 
-    private static String complete(@Nullable Object value, int depth) {
+    private String complete(@Nullable Object value, int depth) {
         if (value == null) {
             return "none";
         } else if (depth > DEPTH_MAX) {
@@ -87,6 +95,9 @@ public final class ActorStates implements TraceSink {
         } else if (value instanceof Object[] array) {
             return text(Arrays.asList(array), depth);
         } else if (!(value instanceof Record || value instanceof Enum) && TypeTable.contains(value.getClass())) {
+            if (depth == 1) {
+                shown.add(value);
+            }
             return fields(value, depth).entrySet().stream()
                     .map(field -> field.getKey() + " " + field.getValue())
                     .collect(Collectors.joining(", ", "(", ")"));

@@ -1,0 +1,106 @@
+package dsim.algorithms.election;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.actor.Context;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a node does between elections. A follower probes its leader, and only a leader answers. A leader probes the nodes above it,
+ * so that two leaders find each other after a partition.
+ *
+ * @param <M> the messages of the algorithm
+ * @param <T> its timers
+ */
+public final class LeaderProbes<M, T> {
+
+    /** The messages, timers and times that an algorithm uses for probes. */
+    public record Protocol<M, T>(
+            M probe, M answer, T nextProbe, T timeout, Optional<Duration> probeEvery, Duration answerWithin) {}
+
+    private final Protocol<M, T> protocol;
+    private final Electorate electorate;
+    private final Context<M, T> context;
+    private final KnownLeader leader;
+    private final PendingTimer<T> timer;
+    private final Runnable elect;
+
+    /**
+     * The probes of one node.
+     *
+     * @param timer shared with the election, which ends the probes by setting it
+     * @param elect starts an election
+     */
+    public LeaderProbes(
+            Protocol<M, T> protocol,
+            Electorate electorate,
+            Context<M, T> context,
+            KnownLeader leader,
+            PendingTimer<T> timer,
+            Runnable elect) {
+        this.protocol = protocol;
+        this.electorate = electorate;
+        this.context = context;
+        this.leader = leader;
+        this.timer = timer;
+        this.elect = elect;
+    }
+
+    /** Waits for the next probe, if there is a node to probe. */
+    public void schedule() {
+        timer.cancel();
+        if (protocol.probeEvery().isPresent() && !probed().isEmpty()) {
+            timer.set(protocol.nextProbe(), protocol.probeEvery().get());
+        }
+    }
+
+    public void send() {
+        for (Member member : probed()) {
+            context.send(member.address(), protocol.probe());
+        }
+        timer.set(protocol.timeout(), protocol.answerWithin());
+    }
+
+    public void onProbe(Address from) {
+        if (leader.isSelf()) {
+            context.send(from, protocol.answer());
+        }
+    }
+
+    /** For a follower its leader is alive; for a leader there is a higher one. */
+    public void onAnswer() {
+        if (timer.isFor(protocol.timeout())) {
+            if (leader.isSelf()) {
+                elect.run();
+            } else {
+                schedule();
+            }
+        }
+    }
+
+    /** For a follower its leader has failed; for a leader there is no other. */
+    public void onTimeout() {
+        if (leader.isSelf()) {
+            schedule();
+        } else {
+            leader.lose();
+            elect.run();
+        }
+    }
+
+    /** A disconnected leader will not answer. */
+    public void onDisconnect(Address peer) {
+        if (timer.isFor(protocol.timeout())
+                && !leader.isSelf()
+                && probed().stream().anyMatch(member -> member.address().equals(peer))) {
+            onTimeout();
+        }
+    }
+
+    private ImmutableList<Member> probed() {
+        return leader.isSelf()
+                ? electorate.above(leader.id().orElseThrow())
+                : leader.id().flatMap(electorate::of).map(ImmutableList::of).orElse(ImmutableList.of());
+    }
+}
