@@ -1,9 +1,11 @@
 package dsim.check;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,6 +26,16 @@ public interface Condition extends TraceSink {
     /** The node that the explanation is about, or {@link TraceEvent#noNode()}. */
     default Address node() {
         return TraceEvent.noNode();
+    }
+
+    /** Further nodes that the explanation is about, such as both of two leaders. {@code hunt} shows their events. */
+    default ImmutableList<Address> involved() {
+        return ImmutableList.of();
+    }
+
+    /** The same condition with these {@link #involved()} nodes. */
+    default Condition involving(Supplier<? extends Collection<Address>> nodes) {
+        return new InvolvingCondition(this, nodes);
     }
 
     /**

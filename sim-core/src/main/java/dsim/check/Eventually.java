@@ -163,7 +163,8 @@ public final class Eventually implements Expectation {
                         after.word(),
                         atNanos / 1e9,
                         condition.explanation()),
-                cause);
+                cause,
+                condition.involved());
     }
 
     @Override

@@ -25,6 +25,7 @@ public record Finally(String name, Condition condition) implements Expectation {
                 endNanos,
                 condition.node(),
                 condition.explanation(),
-                condition.cause().filter(cause -> !condition.holds()));
+                condition.cause().filter(cause -> !condition.holds()),
+                condition.involved());
     }
 }

@@ -63,6 +63,6 @@ public final class Invariant implements Expectation {
     }
 
     private Verdict verdict(boolean holds, long atNanos, String explanation, Optional<TraceEvent> cause) {
-        return new Verdict(name, holds, evaluated, atNanos, condition.node(), explanation, cause);
+        return new Verdict(name, holds, evaluated, atNanos, condition.node(), explanation, cause, condition.involved());
     }
 }

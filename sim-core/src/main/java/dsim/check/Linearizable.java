@@ -84,14 +84,21 @@ public final class Linearizable implements Expectation {
             } else if (result == HistorySearch.Result.CONTRADICTORY) {
                 ImmutableList<HistorySearch.Call> smallest = smallest(history);
                 HistorySearch.Call last = smallest.get(smallest.size() - 1);
-                return verdict(
+                return new Verdict(
+                        name,
                         false,
+                        calls.size(),
                         last.endNanos(),
                         last.node(),
                         "no order explains "
                                 + smallest.stream()
                                         .map(HistorySearch.Call::toString)
-                                        .collect(Collectors.joining(", ")));
+                                        .collect(Collectors.joining(", ")),
+                        Optional.empty(),
+                        smallest.stream()
+                                .map(HistorySearch.Call::node)
+                                .distinct()
+                                .collect(ImmutableList.toImmutableList()));
             }
         }
         return verdict(true, endNanos, TraceEvent.noNode(), Numbers.counted(calls.size(), "operation"));

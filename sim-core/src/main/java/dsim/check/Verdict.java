@@ -1,5 +1,6 @@
 package dsim.check;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param node the node that it is about, or {@link TraceEvent#noNode()}
  * @param explanation the reason, in a clause without a full stop
  * @param cause of a failure, the last event that changed the explanation
+ * @param involved further nodes that the explanation is about; may include {@code node}
  */
 public record Verdict(
         String name,
@@ -22,4 +24,18 @@ public record Verdict(
         long atNanos,
         Address node,
         String explanation,
-        Optional<TraceEvent> cause) {}
+        Optional<TraceEvent> cause,
+        ImmutableList<Address> involved) {
+
+    /** A verdict about at most one node. */
+    public Verdict(
+            String name,
+            boolean holds,
+            long evaluated,
+            long atNanos,
+            Address node,
+            String explanation,
+            Optional<TraceEvent> cause) {
+        this(name, holds, evaluated, atNanos, node, explanation, cause, ImmutableList.of());
+    }
+}

@@ -1,6 +1,7 @@
 package dsim.fault;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
 import java.util.OptionalLong;
 
 /** The effects of all faults of a run, in the order of the schedule. */
@@ -14,13 +15,27 @@ public record FaultReport(ImmutableList<Line> lines) {
      * @param firedAtNanos when it first affected something; empty if it never did
      * @param affected the number of messages or nodes affected
      * @param effect the effect in words, such as {@code cut 41 messages} or {@code crashed p7}
+     * @param nodes the affected nodes; empty for a fault of links
+     * @param parts the nodes of each part of a random partition; empty for other faults
      */
     public record Line(
             FaultSchedule.Entry entry,
             OptionalLong armedAtNanos,
             OptionalLong firedAtNanos,
             long affected,
-            String effect) {
+            String effect,
+            ImmutableList<Address> nodes,
+            ImmutableList<ImmutableList<Address>> parts) {
+
+        /** An effect without nodes and parts. */
+        public Line(
+                FaultSchedule.Entry entry,
+                OptionalLong armedAtNanos,
+                OptionalLong firedAtNanos,
+                long affected,
+                String effect) {
+            this(entry, armedAtNanos, firedAtNanos, affected, effect, ImmutableList.of(), ImmutableList.of());
+        }
 
         /** Whether a fault that must have an effect had none. */
         public boolean isIdle() {

@@ -350,9 +350,15 @@ final class FaultInjector {
                     optional(scheduled.begunAt),
                     optional(scheduled.firstEffectAt),
                     scheduled.affected,
-                    effect(scheduled)));
+                    effect(scheduled),
+                    addresses(scheduled.nodes),
+                    scheduled.parts.stream().map(FaultInjector::addresses).collect(ImmutableList.toImmutableList())));
         }
         return new FaultReport(lines.build());
+    }
+
+    private static ImmutableList<Address> addresses(List<SimNode> nodes) {
+        return nodes.stream().map(node -> node.address).collect(ImmutableList.toImmutableList());
     }
 
     private static OptionalLong optional(long nanos) {

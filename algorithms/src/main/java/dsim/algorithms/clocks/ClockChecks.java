@@ -7,6 +7,7 @@ import dsim.check.Condition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,21 +26,26 @@ final class ClockChecks {
     static Condition withinBound(double maxDriftPpm) {
         Map<String, TrueClocks.Reading> readings = new HashMap<>();
         Set<Address> claiming = new HashSet<>();
+        Set<Address> references = new LinkedHashSet<>();
         return Condition.until(
-                event -> {
-                    if (!(event.subject() instanceof ClockRead read)) {
-                        return Optional.empty();
-                    }
-                    TrueClocks.Reading own = TrueClocks.reading(event, read);
-                    readings.put(event.node().host(), own);
-                    read.claim().ifPresent(claim -> claiming.add(event.node()));
-                    return read.claim()
-                            .flatMap(claim -> Optional.ofNullable(
-                                            readings.get(claim.other().host()))
-                                    .flatMap(other -> excess(own, other, claim, maxDriftPpm / 1e6)))
-                            .map(excess -> event.node().host() + " is " + excess);
-                },
-                () -> claiming.size() + " clocks are within their bounds");
+                        event -> {
+                            if (!(event.subject() instanceof ClockRead read)) {
+                                return Optional.empty();
+                            }
+                            TrueClocks.Reading own = TrueClocks.reading(event, read);
+                            readings.put(event.node().host(), own);
+                            read.claim().ifPresent(claim -> {
+                                claiming.add(event.node());
+                                references.add(claim.other());
+                            });
+                            return read.claim()
+                                    .flatMap(claim -> Optional.ofNullable(
+                                                    readings.get(claim.other().host()))
+                                            .flatMap(other -> excess(own, other, claim, maxDriftPpm / 1e6)))
+                                    .map(excess -> event.node().host() + " is " + excess);
+                        },
+                        () -> claiming.size() + " clocks are within their bounds")
+                .involving(() -> references);
     }
 
     /** The other clock has drifted since it was read. */

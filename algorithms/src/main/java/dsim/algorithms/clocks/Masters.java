@@ -36,6 +36,11 @@ final class Masters implements RoleTracker, Condition {
     }
 
     @Override
+    public ImmutableList<Address> involved() {
+        return holders();
+    }
+
+    @Override
     public String explanation() {
         return masters.isEmpty()
                 ? "no node is master"

@@ -79,6 +79,11 @@ public final class AtMostOneLeader implements Condition {
     }
 
     @Override
+    public ImmutableList<Address> involved() {
+        return leadership.holders();
+    }
+
+    @Override
     public String explanation() {
         ImmutableList<Address> leaders = leadership.holders();
         return holds()

@@ -26,20 +26,21 @@ public final class ElectionChecks {
     public static Condition leaderAgreed(Leadership state) {
         Explanation explanation = new Explanation();
         return Condition.reading(
-                state,
-                Leadership::isAgreed,
-                leadership -> {
-                    if (leadership.live() == 0) {
-                        return "no node is up";
-                    }
-                    Optional<Objection> objection = objection(leadership);
-                    return objection.isPresent()
-                            ? explanation.of(objection.get())
-                            : leadership.name(leadership.holders().get(0)) + " leads, and all " + leadership.live()
-                                    + " live nodes know it";
-                },
-                leadership -> objection(leadership)
-                        .map(objection -> objection.member().node()));
+                        state,
+                        Leadership::isAgreed,
+                        leadership -> {
+                            if (leadership.live() == 0) {
+                                return "no node is up";
+                            }
+                            Optional<Objection> objection = objection(leadership);
+                            return objection.isPresent()
+                                    ? explanation.of(objection.get())
+                                    : leadership.name(leadership.holders().get(0)) + " leads, and all "
+                                            + leadership.live() + " live nodes know it";
+                        },
+                        leadership -> objection(leadership)
+                                .map(objection -> objection.member().node()))
+                .involving(state::holders);
     }
 
     /**
@@ -106,18 +107,20 @@ public final class ElectionChecks {
     /** {@code two-leaders}: two live nodes lead at once; meant for {@code sometimes} where a network is partitioned. */
     static Condition twoLeaders(Leadership state) {
         return Condition.reading(
-                state,
-                leadership -> leadership.holders().size() > 1,
-                leadership -> {
-                    ImmutableList<Address> leaders = leadership.holders();
-                    return switch (leaders.size()) {
-                        case 0 -> "no node leads";
-                        case 1 -> leadership.name(leaders.get(0)) + " leads alone";
-                        default ->
-                            leadership.name(leaders.get(0)) + " and " + leadership.name(leaders.get(1)) + " both lead";
-                    };
-                },
-                leadership -> leadership.holders().stream().skip(1).findFirst());
+                        state,
+                        leadership -> leadership.holders().size() > 1,
+                        leadership -> {
+                            ImmutableList<Address> leaders = leadership.holders();
+                            return switch (leaders.size()) {
+                                case 0 -> "no node leads";
+                                case 1 -> leadership.name(leaders.get(0)) + " leads alone";
+                                default ->
+                                    leadership.name(leaders.get(0)) + " and " + leadership.name(leaders.get(1))
+                                            + " both lead";
+                            };
+                        },
+                        leadership -> leadership.holders().stream().skip(1).findFirst())
+                .involving(state::holders);
     }
 
     /** {@code lower-never-leads}: no node follows a node that it wins against. */

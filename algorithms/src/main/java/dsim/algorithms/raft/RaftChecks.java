@@ -8,8 +8,10 @@ import dsim.algorithms.raft.RaftObservation.SteppedDown;
 import dsim.check.Condition;
 import dsim.check.RoleTracker;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -44,6 +46,11 @@ final class RaftChecks {
         }
 
         @Override
+        public ImmutableList<Address> involved() {
+            return holders();
+        }
+
+        @Override
         public String explanation() {
             return terms.isEmpty()
                     ? "no node leads"
@@ -54,17 +61,22 @@ final class RaftChecks {
     /** Election safety: at most one leader can be elected in a given term. */
     static Condition oneLeaderPerTerm() {
         Map<Long, Address> leaders = new HashMap<>();
+        List<Address> rivals = new ArrayList<>();
         return Condition.until(
-                event -> {
-                    Address node = event.node();
-                    return event.subject() instanceof BecameLeader leader
-                            ? Optional.ofNullable(leaders.putIfAbsent(leader.term(), node))
-                                    .filter(first -> !first.equals(node))
-                                    .map(first -> first.host() + " and " + node.host() + " have both led term "
-                                            + leader.term())
-                            : Optional.empty();
-                },
-                () -> "terms with a leader: " + leaders.size());
+                        event -> {
+                            if (!(event.subject() instanceof BecameLeader leader)) {
+                                return Optional.empty();
+                            }
+                            Address first = leaders.computeIfAbsent(leader.term(), term -> event.node());
+                            if (first.equals(event.node())) {
+                                return Optional.empty();
+                            }
+                            rivals.add(first);
+                            return Optional.of(first.host() + " and "
+                                    + event.node().host() + " have both led term " + leader.term());
+                        },
+                        () -> "terms with a leader: " + leaders.size())
+                .involving(() -> rivals);
     }
 
     /** State machine safety: no two nodes commit different entries at the same index. */

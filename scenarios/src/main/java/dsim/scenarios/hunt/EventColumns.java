@@ -3,6 +3,7 @@ package dsim.scenarios.hunt;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.check.Verdict;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +45,8 @@ final class EventColumns implements TraceSink {
     /**
      * Events that repeat: the same happens to the same type of message, timer or observation at the same node.
      *
-     * @param verb what happens; for messages a sign, and a remark such as {@code loss:}
+     * @param verb what happens; for messages a sign
+     * @param type for messages after a remark, if any, as in {@code loss: Election}
      */
     private record Kind(Address node, String verb, String type) {}
 
@@ -69,8 +70,8 @@ final class EventColumns implements TraceSink {
         /** Such as {@code >p3 Election#2}, {@code timer next-probe} or {@code BecameLeader[self=2]}. */
         String text() {
             return switch (event.kind()) {
-                case SEND, DELIVER, DROP -> // the peer stands between the sign and a remark, as in "x>p3 loss:"
-                    kind.verb().replaceFirst(" |$", event.peer().host() + " ").strip() + " " + kind.type()
+                case SEND, DELIVER, DROP ->
+                    kind.verb() + event.peer().host() + " " + kind.type()
                             + message.map(known -> "#" + known.number()).orElse("") + " " + EventText.content(event);
                 case TIMER ->
                     "timer "
@@ -124,8 +125,10 @@ final class EventColumns implements TraceSink {
 
     /** The events of a run that fails. */
     static ImmutableList<String> of(RunResult result, Failure failure) {
-        long changedAt = result.verdicts().stream()
+        List<Verdict> verdicts = result.verdicts().stream()
                 .filter(verdict -> verdict.name().equals(failure.check()))
+                .toList();
+        long changedAt = verdicts.stream()
                 .flatMap(verdict -> verdict.cause().stream())
                 .mapToLong(TraceEvent::timeNanos)
                 .max()
@@ -136,7 +139,9 @@ final class EventColumns implements TraceSink {
                 .orElse(0);
         EventColumns columns = new EventColumns(disturbedAt, changedAt, failure);
         ScenarioRun.of(result.scenario(), columns);
-        return columns.lines();
+        return columns.lines(verdicts.stream()
+                .flatMap(verdict -> Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()))
+                .collect(ImmutableSet.toImmutableSet()));
     }
 
     @Override
@@ -151,14 +156,14 @@ final class EventColumns implements TraceSink {
             case DUPLICATE -> duplicated.add(event.message());
             case DELIVER -> {
                 boolean isAgain = duplicated.contains(event.message()) && !arrived.add(event.message());
-                add(event, message, isAgain ? "< again:" : "<", type, !isAgain);
+                add(event, message, "<", isAgain ? "again: " + type : type, !isAgain);
             }
             case DROP ->
                 add(
                         event,
                         message,
-                        "x> " + event.reason() + ":",
-                        type,
+                        "x>",
+                        event.reason() + ": " + type,
                         event.reason().equals("down"));
             case TIMER ->
                 add(event, message, "timer", event.subject() instanceof Enum<?> timer ? timer.name() : type, true);
@@ -222,23 +227,21 @@ final class EventColumns implements TraceSink {
         return line.atNanos() < disturbedAt && !line.kind().verb().equals(CLIENT);
     }
 
-    /** Those that the explanation names, then those where something happened last. */
-    private ImmutableList<Address> nodes() {
-        ImmutableSet<String> named =
-                ImmutableSet.copyOf(Pattern.compile("[^\\w-]+").split(failure.explanation()));
+    /** Those that the failure involves, then those where something happened last. */
+    private ImmutableList<Address> nodes(Set<Address> involved) {
         Map<Address, Long> last = new LinkedHashMap<>();
         lines.forEach((kind, same) ->
                 last.merge(kind.node(), same.get(same.size() - 1).index(), Math::max));
         return last.keySet().stream()
-                .sorted(Comparator.<Address, Boolean>comparing(node -> !named.contains(node.host()))
+                .sorted(Comparator.<Address, Boolean>comparing(node -> !involved.contains(node))
                         .thenComparing(node -> -last.getOrDefault(node, 0L)))
                 .limit(NODES_MAX)
                 .sorted()
                 .collect(ImmutableList.toImmutableList());
     }
 
-    private ImmutableList<String> lines() {
-        ImmutableList<Address> nodes = nodes();
+    private ImmutableList<String> lines(Set<Address> involved) {
+        ImmutableList<Address> nodes = nodes(involved);
         int width = (WIDTH - TIME) / Math.max(1, nodes.size()) - 1;
         ImmutableList.Builder<String> text = ImmutableList.builder();
         text.add(" ".repeat(TIME)

@@ -2,9 +2,11 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.document.Numbers;
+import dsim.fault.FaultReport;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.Scenario;
@@ -42,9 +44,6 @@ public final class Shrinker {
 
     /** Numbers that say how strong a fault is, with their units. */
     private static final Pattern INTENSITY = Pattern.compile("(-?)([0-9]+)(%|ms|)");
-
-    /** In the effect of a partition, the nodes of each part. */
-    private static final Pattern PARTS = Pattern.compile(" between (\\[.*])$");
 
     private static final ImmutableSet<String> INTENSITIES = ImmutableSet.of("p", "factor", "step", "by");
 
@@ -205,23 +204,30 @@ public final class Shrinker {
     /** Replaces roles and random choices by the names of the nodes that a fault has affected. */
     private void nameNodes() {
         for (int i = 0; i < best.draft().list(FAULTS).size(); i++) {
-            Tree.Mapping fault = (Tree.Mapping) best.draft().list(FAULTS).get(i);
-            Matcher parts = PARTS.matcher(best.result().ledger().lines().get(i).effect());
-            if (fault.value("partition").isPresent() && parts.find()) {
+            Tree fault = best.draft().list(FAULTS).get(i);
+            FaultReport.Line effect = best.result().ledger().lines().get(i);
+            String path = FAULTS + "[" + i + "].";
+            if (!effect.parts().isEmpty()) {
                 fails(best.draft()
                         .with(
-                                FAULTS + "[" + i + "].partition",
-                                "{blocks: [" + parts.group(1).replace("] and [", "], [") + "]}"));
+                                path + "partition",
+                                "{blocks: " + Lists.transform(effect.parts(), Shrinker::names) + "}"));
             }
             for (String kind : ImmutableList.of("crash", "pause")) {
-                String affected = best.result().ledger().lines().get(i).effect().replaceFirst("^\\w+ ", "");
-                ImmutableSet<String> names = ImmutableSet.copyOf(affected.split(", ", -1));
-                if (fault.value(kind).isPresent() && best.nodes().containsAll(names)) {
-                    fails(best.draft()
-                            .with(FAULTS + "[" + i + "]." + kind, names.size() == 1 ? affected : "[" + affected + "]"));
+                if (has(fault, kind) && !effect.nodes().isEmpty()) {
+                    fails(best.draft().with(path + kind, target(effect.nodes())));
                 }
             }
         }
+    }
+
+    private static List<String> names(List<Address> nodes) {
+        return Lists.transform(nodes, Address::host);
+    }
+
+    /** Nodes as a scenario names them: {@code p1} or {@code [p1, p2]}. */
+    private static String target(List<Address> nodes) {
+        return nodes.size() == 1 ? nodes.get(0).host() : names(nodes).toString();
     }
 
     /** Sends each request of a client to as few nodes as possible. */
@@ -229,14 +235,11 @@ public final class Shrinker {
         for (int i = 0; i < best.draft().list(WORKLOAD).size(); i++) {
             String path = WORKLOAD + "[" + i + "].node";
             ScenarioDraft draft = best.draft();
-            ImmutableList<String> nodes = best.result().scenario().workload().get(i).nodes().stream()
-                    .map(Address::host)
-                    .collect(ImmutableList.toImmutableList());
+            ImmutableList<Address> nodes =
+                    best.result().scenario().workload().get(i).nodes();
             Minimizer.minimal(
                     nodes,
-                    left -> !left.isEmpty()
-                            && left.size() < nodes.size()
-                            && fails(draft.with(path, left.size() == 1 ? left.get(0) : left.toString())));
+                    left -> !left.isEmpty() && left.size() < nodes.size() && fails(draft.with(path, target(left))));
         }
     }
 

@@ -45,14 +45,18 @@ final class GossipChecks {
     }
 
     static Condition noFalseDeaths() {
+        Failures observed = new Failures();
         return Condition.of(
-                new Failures(),
-                failures -> failures.firstFalseDeath().isEmpty(),
-                failures -> failures.firstFalseDeath()
-                        .map(each -> each.detector().host() + " declared "
-                                + each.victim().address().host() + " dead, which is up")
-                        .orElse("no live peer was declared dead"),
-                failures -> failures.firstFalseDeath().map(FalseDeath::detector));
+                        observed,
+                        failures -> failures.firstFalseDeath().isEmpty(),
+                        failures -> failures.firstFalseDeath()
+                                .map(each -> each.detector().host() + " declared "
+                                        + each.victim().address().host() + " dead, which is up")
+                                .orElse("no live peer was declared dead"),
+                        failures -> failures.firstFalseDeath().map(FalseDeath::detector))
+                .involving(() -> observed.firstFalseDeath().stream()
+                        .map(each -> each.victim().address())
+                        .toList());
     }
 
     /**
@@ -138,6 +142,14 @@ final class GossipChecks {
                             + each.entry().address().host() + " with degree "
                             + each.entry().degree() + " instead of " + each.degree())
                     .orElseGet(() -> "all " + comparison().entries() + " entries have the correct degree");
+        }
+
+        @Override
+        public ImmutableList<Address> involved() {
+            return comparison()
+                    .example()
+                    .map(each -> ImmutableList.of(each.entry().address()))
+                    .orElse(ImmutableList.of());
         }
 
         @Override
