@@ -54,9 +54,9 @@ public final class RealBlocks {
         }
     }
 
-    /** The bytes of a block of the main network from a file of its own. */
+    /** The bytes of a block of the main network from {@link PublicData}. */
     public static byte[] single(int height) {
-        return bytes("block-" + height + ".bin");
+        return PublicData.bytes("main/block-" + height + ".bin");
     }
 
     /** Reads a block that takes up all bytes. */
@@ -64,7 +64,7 @@ public final class RealBlocks {
         return new ChainReader(bytes).takeLast(Block::read);
     }
 
-    /** A block of the main network. */
+    /** A block of the main network. Those that dsim does not serve are {@link PublicData}. */
     public static Block main(int height) {
         try {
             return height <= ServedBlocks.MAIN.heightMax()

@@ -35,6 +35,8 @@ class BlockTest {
             assertEquals(single.getValue(), block.transactions().size());
             assertEquals(bytes.length, block.size());
             assertEquals(bytes.length, block.withoutWitness().size(), "no witness in 2016");
+            assertEquals(block.header().merkleRoot(), block.merkleTree().root());
+            assertTrue(block.header().hasProofOfWork());
         }
     }
 
@@ -58,7 +60,6 @@ class BlockTest {
     void hasTheHashesOfItsContent() {
         Stream.of(
                         ServedBlocks.MAIN.blocks().stream(),
-                        RealBlocks.SINGLE.keySet().stream().map(RealBlocks::main),
                         RealBlocks.segwitChain().stream(),
                         RealBlocks.oldChain().stream())
                 .flatMap(blocks -> blocks)
@@ -84,17 +85,21 @@ class BlockTest {
     }
 
     @Test
-    void hasThePublishedHashes() { // SOURCES.md, two explorers, four programs
-        assertEquals(4313, ServedBlocks.MAIN.blocks().size());
-        assertEquals(
-                "00000000a9da635727dce622d78361b153ce3334e6a60d4377fad529abfc7863",
-                RealBlocks.main(4312).hash().toString());
+    void hasThePublishedHashesOfLaterBlocks() {
         assertEquals(
                 "000000000003ba27aa200b1cecaad478d2b00432346c3f1f3986da1afd33e506",
                 RealBlocks.main(100_000).hash().toString());
         assertEquals(
                 "0000000000000000025aff8be8a55df8f89c77296db6198f272d6577325d4069",
                 RealBlocks.main(413_567).hash().toString());
+    }
+
+    @Test
+    void hasThePublishedHashes() { // SOURCES.md, two explorers, four programs
+        assertEquals(4313, ServedBlocks.MAIN.blocks().size());
+        assertEquals(
+                "00000000a9da635727dce622d78361b153ce3334e6a60d4377fad529abfc7863",
+                RealBlocks.main(4312).hash().toString());
         assertEquals(
                 "7be72a79f12ea97957011b272b5d274ac73caa2df777723ae476cffc2bfc15ea",
                 RealBlocks.segwitChain().get(351).hash().toString());

@@ -7,7 +7,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
-import dsim.algorithms.bitcoin.RealBlocks;
+import dsim.algorithms.bitcoin.PublicData;
 import dsim.algorithms.bitcoin.chain.ChainReader;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.chain.OutPoint;
@@ -16,7 +16,6 @@ import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.chain.TxOut;
 import dsim.codec.MalformedMessageException;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,9 +117,7 @@ class ScriptVectorsTest {
     }
 
     private static Stream<List<String>> rows(String file) {
-        return new String(RealBlocks.bytes(file), StandardCharsets.UTF_8)
-                .lines()
-                .map(line -> Splitter.on('\t').splitToList(line));
+        return PublicData.vectors(file).stream().map(line -> Splitter.on('\t').splitToList(line));
     }
 
     private static Script script(String digits) {

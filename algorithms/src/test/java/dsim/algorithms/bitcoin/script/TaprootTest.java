@@ -8,7 +8,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
-import dsim.algorithms.bitcoin.RealBlocks;
+import dsim.algorithms.bitcoin.PublicData;
 import dsim.algorithms.bitcoin.chain.ChainReader;
 import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
@@ -16,28 +16,30 @@ import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.chain.TxOut;
 import dsim.algorithms.bitcoin.crypto.Secp256k1;
 import dsim.codec.MalformedMessageException;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Taproot's key path: the oracle is the test vectors of BIP 340 and 341. */
 class TaprootTest {
 
     private static final ImmutableSet<ScriptRule> RULES = ImmutableSet.copyOf(ScriptRule.values());
 
-    private final List<String> lines = Splitter.on('\n')
-            .omitEmptyStrings()
-            .splitToList(new String(RealBlocks.bytes("taproot.tsv"), StandardCharsets.UTF_8));
-    private final Transaction signed = transaction(lines.get(0));
-    private final ImmutableList<TxOut> spent = lines.stream()
-            .skip(1)
-            .map(line -> Splitter.on('\t').splitToList(line))
-            .map(parts -> new TxOut(Long.parseLong(parts.get(0)), Script.ofHex(parts.get(1))))
-            .collect(ImmutableList.toImmutableList());
+    private Transaction signed;
+    private ImmutableList<TxOut> spent;
+
+    @BeforeEach
+    void readTransaction() {
+        List<String> lines = PublicData.vectors("taproot.tsv");
+        signed = transaction(lines.get(0));
+        spent = lines.stream()
+                .skip(1)
+                .map(line -> Splitter.on('\t').splitToList(line))
+                .map(parts -> new TxOut(Long.parseLong(parts.get(0)), Script.ofHex(parts.get(1))))
+                .collect(ImmutableList.toImmutableList());
+    }
 
     private static Transaction transaction(String digits) {
         try {
@@ -47,14 +49,18 @@ class TaprootTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvFileSource(resources = "/bitcoin/schnorr.csv", numLinesToSkip = 1)
-    void verifiesSchnorrSignatures(String key, String message, String signature, boolean isValid, String comment) {
-        assertEquals(
-                isValid,
-                Secp256k1.verifiesSchnorr(
-                        ByteString.ofHex(key), ByteString.ofHex(signature), ByteString.ofHex(message)),
-                comment);
+    @Test
+    void verifiesSchnorrSignatures() {
+        List<String> lines = PublicData.vectors("schnorr.csv");
+        assertTrue(lines.size() > 1);
+        for (String line : lines.subList(1, lines.size())) {
+            List<String> row = Splitter.on(',').splitToList(line); // key, message, signature, result
+            assertEquals(
+                    Boolean.parseBoolean(row.get(3)),
+                    Secp256k1.verifiesSchnorr(
+                            ByteString.ofHex(row.get(0)), ByteString.ofHex(row.get(2)), ByteString.ofHex(row.get(1))),
+                    line);
+        }
     }
 
     private static String faults(Transaction transaction, ImmutableList<TxOut> spent) {

@@ -70,7 +70,11 @@ class RevealedScriptsTest {
 
     @Test
     void invalidateTheSignatureOfAChangedTransaction() {
-        Block block = RealBlocks.main(100_000);
+        Block block = ServedBlocks.MAIN.blocks().stream()
+                .filter(each -> each.transactions().size() > 1
+                        && shownBy(each.transactions().get(1), each).size() == 1)
+                .findFirst()
+                .orElseThrow();
         ChainContext alone = RealBlocks.context(block);
         Tampering tampering = Tampering.of(block, new Redirection(1, 0, NEW));
         Script old = block.transactions().get(1).outputs().get(0).script();

@@ -63,7 +63,7 @@ class ValidationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {100_000, 227_835, 300_025, 370_661, 413_567})
+    @ValueSource(ints = {2812, 100_000, 227_835, 300_025, 370_661, 413_567})
     void acceptsBlocksWithoutTheirPredecessors(int height) {
         Block block = RealBlocks.main(height);
 
@@ -74,10 +74,15 @@ class ValidationTest {
     }
 
     @Test
-    void readsTheHeightFromTheCoinbase() {
+    void readsTheHeightOfLaterBlocks() {
         assertEquals(OptionalInt.empty(), CoinbaseScript.heightOf(RealBlocks.main(100_000)));
         assertEquals(OptionalInt.of(300_025), CoinbaseScript.heightOf(RealBlocks.main(300_025)));
         assertEquals(OptionalInt.of(413_567), CoinbaseScript.heightOf(RealBlocks.main(413_567)));
+    }
+
+    @Test
+    void readsTheHeightFromTheCoinbase() {
+        assertEquals(OptionalInt.empty(), CoinbaseScript.heightOf(RealBlocks.main(170)));
         assertEquals(
                 OptionalInt.of(351),
                 CoinbaseScript.heightOf(RealBlocks.segwitChain().get(351)));

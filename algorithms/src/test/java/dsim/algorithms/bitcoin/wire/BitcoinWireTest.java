@@ -12,6 +12,7 @@ import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.Frames;
 import dsim.algorithms.bitcoin.RealBlocks;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
+import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.BlockMessage;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.GetBlocks;
@@ -40,6 +41,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -100,7 +102,11 @@ class BitcoinWireTest {
 
     @Test
     void reportsThePartsOfALargeMessage() throws MalformedMessageException {
-        BlockMessage block = new BlockMessage(RealBlocks.main(227_835));
+        Block genesis = RealBlocks.main(0); // a header of 80 bytes, a count, and a transaction of 204 bytes
+        BlockMessage block = new BlockMessage(new Block(
+                genesis.header(),
+                ImmutableList.copyOf(
+                        Collections.nCopies(250, genesis.transactions().get(0)))));
         byte[] frame = encode(block);
         Codec<BitcoinMessage> codec = WIRE.codec(SELF);
         List<BitcoinMessage> messages = new ArrayList<>();
@@ -113,9 +119,9 @@ class BitcoinWireTest {
 
         assertEquals(
                 ImmutableList.of(
-                        new Receiving("block", 16_384, 53_899),
-                        new Receiving("block", 32_768, 53_899),
-                        new Receiving("block", 49_152, 53_899),
+                        new Receiving("block", 16_384, 51_081),
+                        new Receiving("block", 32_768, 51_081),
+                        new Receiving("block", 49_152, 51_081),
                         block),
                 messages);
     }
