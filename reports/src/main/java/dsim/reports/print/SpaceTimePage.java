@@ -12,12 +12,29 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 
 /** Embeds a space-time diagram into an HTML page: its data, and the script that draws it. */
 public final class SpaceTimePage {
 
     private static final Pattern INDENT_OR_COMMENT = Pattern.compile("(?m)^ *(//|/?[*]).*\n|^ +");
+
+    /** The parts of the script, which {@code spacetime.js} puts together. */
+    private static final ImmutableList<String> SCRIPTS = ImmutableList.of(
+            "data",
+            "events",
+            "compare",
+            "view",
+            "navigation",
+            "address",
+            "labels",
+            "frame",
+            "arrows",
+            "svg",
+            "canvas",
+            "panels",
+            "input");
 
     private SpaceTimePage() {}
 
@@ -88,7 +105,10 @@ public final class SpaceTimePage {
     }
 
     static String script() {
-        return compact(resource("spacetime-data.js") + resource("spacetime-svg.js") + resource("spacetime.js"));
+        return compact(SCRIPTS.stream()
+                        .map(job -> resource("spacetime-" + job + ".js"))
+                        .collect(Collectors.joining())
+                + resource("spacetime.js"));
     }
 
     /** A script without indents and lines of comments. */

@@ -70,7 +70,15 @@ function readRun(bytes) {
       to[a++] = i;
     }
   }
-  return run;
+  return Object.assign(run, {
+    SEND, DELIVER, DROP,
+    /** Whether an event is the arrival or loss of a message. */
+    isEnd: event => kind[event] === DELIVER || kind[event] === DROP,
+    /** Whether an event is neither end of a message. */
+    isLocal: event => kind[event] !== SEND && !run.isEnd(event),
+    /** For the end of a message its sending; otherwise the event itself. */
+    origin: event => run.isEnd(event) ? link[event] : event,
+  });
 }
 
 /** Unpacks a column. */
@@ -102,4 +110,32 @@ function first(size, holds) {
     if (holds(middle)) high = middle; else low = middle + 1;
   }
   return low;
+}
+
+/** Unpacks data: Base64 of a gzip file. */
+async function unpack(text) {
+  let packed;
+  if (Uint8Array.fromBase64) {
+    packed = Uint8Array.fromBase64(text);
+  } else {
+    const binary = atob(text);
+    packed = new Uint8Array(binary.length);
+    for (let i = 0; i < binary.length; i++) packed[i] = binary.charCodeAt(i); // ten times as fast as Uint8Array.from
+  }
+  const unzip = new DecompressionStream('gzip'); // half the time of a Blob and a Response
+  const writer = unzip.writable.getWriter();
+  writer.write(packed).then(() => writer.close()).catch(() => {}); // the reader gets the error, too
+  const reader = unzip.readable.getReader(), parts = [];
+  let size = 0;
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
+    parts.push(next.value);
+    size += next.value.length;
+  }
+  const bytes = new Uint8Array(size);
+  let end = 0;
+  for (const part of parts) {
+    bytes.set(part, end);
+    end += part.length;
+  }
+  return bytes;
 }

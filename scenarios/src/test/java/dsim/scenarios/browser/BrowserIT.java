@@ -54,7 +54,7 @@ class BrowserIT {
 
     /**
      * Runs all scenarios, and posts for each run the scenario, the digest and the outcome. Then opens a report, removes a
-     * message there, and posts the digest.
+     * message there, and posts the digest. At last crashes the sender of a message and loses another one: both must stay in view.
      */
     private static final String PAGE = """
             <!DOCTYPE html><meta charset="utf-8"><script src="runtime.js"></script><iframe src="/report"></iframe><script>
@@ -84,6 +84,17 @@ class BrowserIT {
               report.querySelector('form').requestSubmit();
               await says(/differ|problem|failed/);
               await post('changed ' + report.body.textContent.match(/digest\\s*([0-9a-f]{32})/)[1]);
+              const diagram = report.defaultView.diagrams[0];
+              const button = text => [...report.querySelectorAll('button')].find(each => each.textContent.startsWith(text));
+              for (const action of ['Crash', 'Lose']) {
+                let event = diagram.size() >> 1;
+                do diagram.select(event++); while (!/ sends /.test(diagram.visible().selected) || !button(action));
+                const message = diagram.visible().selected.split(' sends ')[1];
+                report.querySelector('.says').textContent = '';
+                button(action).click();
+                await says(/differ|problem|failed/);
+                await post(`${action}: in view ${diagram.visible().messages.includes(message)}`);
+              }
             }
             onload = async () => {
               try {
@@ -133,6 +144,7 @@ class BrowserIT {
         EXPECTED.add("changed "
                 + ScenarioRun.of(reader.read(REPORT + ".yaml", changed).orThrow())
                         .digest());
+        EXPECTED.addAll(List.of("Crash: in view true", "Lose: in view true"));
         ANSWERS.put(
                 "report",
                 HtmlPrinter.print(

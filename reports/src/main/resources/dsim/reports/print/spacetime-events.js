@@ -1,0 +1,155 @@
+// What the events of a run are, and how they depend on each other.
+
+const seconds = (nanos, digits = 6) => (nanos / 1e9).toFixed(digits).replace(/(\.\d{3}\d*?)0+$/, '$1') + ' s';
+
+const content = (run, event) => run.text[event] < 0 ? '' : run.texts[run.text[event]];
+
+/** Such as p1->p3 Election#2. */
+function identity(run, event) {
+  if (!run.number) {
+    const last = new Map();
+    run.number = new Uint32Array(run.kind.length);
+    for (let i = 0, sent = 0; i < run.kind.length; i++) {
+      if (run.kind[i] !== run.SEND) continue;
+      const step = run.steps[sent++];
+      if (step) {
+        const key = (run.node[i] * run.nodes.length + run.link[i]) * run.names.length + run.name[i];
+        run.number[i] = (last.get(key) || 0) + step;
+        last.set(key, run.number[i]);
+      }
+    }
+  }
+  return `${run.nodes[run.node[event]]}->${run.nodes[run.link[event]]} ${run.names[run.name[event]]}`
+      + (run.number[event] ? '#' + run.number[event] : '');
+}
+
+function short(run, event) {
+  const kind = run.kinds[run.kind[event]];
+  return kind === 'observation' || kind === 'timer' || kind === 'action' ? content(run, event).slice(0, 60) : kind;
+}
+
+function sentence(run, event) {
+  const node = run.nodes[run.node[event]], kind = run.kinds[run.kind[event]], sent = run.link[event];
+  switch (kind) {
+    case 'send': return `${node} sends ${identity(run, event)}`;
+    case 'deliver': return `${node} receives ${identity(run, sent)}`;
+    case 'drop': return `${identity(run, sent)} is lost: ${run.names[run.name[event]]}`;
+    case 'timer': return `the timer ${content(run, event)} of ${node} fires`;
+    case 'observation': return `${node} reports ${content(run, event)}`;
+    case 'storage': return `${node} uses its storage: ${content(run, event)}`;
+    case 'action': return `a client requests at ${node}: ${content(run, event)}`;
+    case 'start': return `${node} starts`;
+    case 'crash': return `${node} crashes`;
+    case 'pause': return `${node} is paused`;
+    case 'resume': return `${node} resumes`;
+    default: return `${node}: ${kind} ${content(run, event)}`;
+  }
+}
+
+/** Whether a node can react to an event of this kind. */
+const isInput = (run, event) => ['deliver', 'timer', 'action', 'start', 'disconnect', 'resume'].includes(run.kinds[run.kind[event]]);
+
+/** What a node reacted to when it did this; of a message that arrives or is lost, its sending. */
+function cause(run, event) {
+  if (run.isEnd(event) || run.kinds[run.kind[event]] === 'timer') return run.link[event];
+  let answer = -1; // of its storage
+  for (let i = event - 1; i >= 0 && run.time[i] === run.time[event] && !isInput(run, event); i--) {
+    if (run.node[i] === run.node[event] && isInput(run, i)) return i;
+    if (run.node[i] === run.node[event] && run.kinds[run.kind[i]] === 'storage') answer = i;
+  }
+  return answer;
+}
+
+function effects(run, event) {
+  const result = [];
+  if (run.kind[event] === run.SEND) {
+    for (let a = first(run.to.length, i => run.to[i] >= event); a < run.to.length && result.length < 1e5; a++) {
+      if (run.from[a] === event && run.to[a] !== event) {
+        result.push(run.to[a]);
+        if (run.kind[run.to[a]] === run.DROP) break;
+      }
+      if (result.length && run.time[run.to[a]] > run.time[result[0]] + 1e9) break;
+    }
+  } else if (isInput(run, event)) {
+    for (let i = event + 1; i < run.kind.length && run.time[i] === run.time[event]; i++) {
+      if (run.node[i] !== run.node[event] || run.kind[i] === run.DROP) continue;
+      if (isInput(run, i)) break;
+      result.push(i);
+    }
+    for (let i = event + 1, until = Math.min(run.kind.length, event + 1e5); i < until; i++) {
+      if (run.kinds[run.kind[i]] === 'timer' && run.link[i] === event) result.push(i);
+    }
+  }
+  return result;
+}
+
+/** All that can have influenced an event, and all that it can have influenced (happened-before, L. Lamport, 1978). */
+function influence(run, event) {
+  const inside = new Uint8Array(run.kind.length);
+  const last = new Int32Array(run.nodes.length).fill(-1);
+  const begin = run.kind[event] === run.DROP ? run.link[event] : event;
+  last[run.node[begin]] = begin;
+  for (let i = begin; i >= 0; i--) {
+    if (i <= last[run.node[i]] && run.kind[i] !== run.DROP) {
+      inside[i] = 1;
+      if (run.kind[i] === run.DELIVER) last[run.node[run.link[i]]] = Math.max(last[run.node[run.link[i]]], run.link[i]);
+    }
+  }
+  const reached = new Uint8Array(run.nodes.length);
+  reached[run.node[begin]] = 1;
+  for (let i = begin; i < run.kind.length; i++) {
+    if (run.kind[i] === run.DELIVER && run.link[i] >= begin && inside[run.link[i]]) reached[run.node[i]] = 1;
+    if (reached[run.node[i]]) inside[i] = 1;
+  }
+  return inside;
+}
+
+/** When nodes were down or paused. */
+function outages(run) {
+  const open = new Map(), spans = [];
+  const close = (node, at) => {
+    if (open.has(node)) spans.push({...open.get(node), to: at});
+    open.delete(node);
+  };
+  const [CRASH, PAUSE] = ['crash', 'pause'].map(name => run.kinds.indexOf(name));
+  for (const i of run.changes) {
+    const kind = run.kind[i];
+    if (kind === CRASH || kind === PAUSE) {
+      close(run.node[i], run.time[i]);
+      open.set(run.node[i], {node: run.nodes[run.node[i]], from: run.time[i], label: kind === CRASH ? 'down' : 'paused', isDown: true});
+    } else {
+      close(run.node[i], run.time[i]);
+    }
+  }
+  [...open.keys()].forEach(node => close(node, run.end));
+  return spans;
+}
+
+/** For each event whether it matches a search; null if the search is empty. */
+function matching(run, query) {
+  const terms = query.trim().split(/\s+/).filter(Boolean).map(term => /^(type|from|to|node|drop):(.*)$/.exec(term)
+      || [term, 'text', term]).map(([, key, value]) => [key, value.toLowerCase()]);
+  if (!terms.length) return null;
+  const lower = names => names.map(name => name.toLowerCase());
+  const nodes = lower(run.nodes), names = lower(run.names), texts = lower(run.texts);
+  const isReason = new Map();
+  for (let i = 0; i < run.kind.length; i++) if (run.kind[i] === run.DROP) isReason.set(run.link[i], names[run.name[i]]);
+  const found = new Uint8Array(run.kind.length);
+  for (let i = 0; i < run.kind.length; i++) {
+    const sent = run.origin(i);
+    const isMessage = run.kind[sent] === run.SEND;
+    const text = run.text[sent] < 0 ? '' : texts[run.text[sent]];
+    found[i] = terms.every(([key, value]) => {
+      switch (key) {
+        case 'type': return isMessage ? names[run.name[sent]] === value : text.split('[')[0] === value;
+        case 'from': return isMessage && nodes[run.node[sent]] === value;
+        case 'to': return isMessage && nodes[run.link[sent]] === value;
+        case 'node': return nodes[run.node[sent]] === value || isMessage && nodes[run.link[sent]] === value;
+        case 'drop': return isMessage && (value === 'no' ? !isReason.has(sent)
+            : isReason.has(sent) && (value === 'yes' || isReason.get(sent) === value));
+        default: return text.includes(value) || isMessage && names[run.name[sent]].includes(value);
+      }
+    }) ? 1 : 0;
+  }
+  return found;
+}
