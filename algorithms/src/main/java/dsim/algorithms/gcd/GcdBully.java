@@ -10,32 +10,20 @@ import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.Range;
 import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
-import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.algorithms.election.KnownLeader;
 import dsim.algorithms.election.PendingTimer;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.gcd.GcdObservation.FailureFeigned;
-import dsim.algorithms.gcd.GcdObservation.GcdRefused;
-import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
-import dsim.algorithms.gcd.GcdObservation.MembersReceived;
 import dsim.algorithms.gcd.GroupMessage.Coordinator;
 import dsim.algorithms.gcd.GroupMessage.Election;
 import dsim.algorithms.gcd.GroupMessage.Greeting;
 import dsim.algorithms.gcd.GroupMessage.Hello;
-import dsim.algorithms.gcd.GroupMessage.Join;
-import dsim.algorithms.gcd.GroupMessage.Members;
 import dsim.algorithms.gcd.GroupMessage.Ok;
 import dsim.algorithms.gcd.GroupMessage.Probe;
 import dsim.algorithms.gcd.GroupMessage.ProbeAnswer;
-import dsim.algorithms.gcd.GroupMessage.Reply;
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Asking;
-import dsim.algorithms.pickle.PythonText;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -59,12 +47,12 @@ import java.util.Set;
  *   <li>An announcement without a name means the highest listed member that answers probes.
  *   <li>A leader that is announced again though it does not answer probes is taken for a program without them. It is checked by an
  *       ELECTION after {@value #MAX_UNANSWERED_PROBES} probes.
- *   <li>Each peer gets messages in the shape that it uses itself, see {@link PeerShapes}.
+ *   <li>Each peer gets messages in the shape that it uses itself, see {@link PeerConnections}.
  *   <li>The GCD is asked again for the address of a member that is known by its identity only.
  * </ul>
  *
  * <p>Known limits: two members may lead while messages take longer than {@code answerWithin}, or while members have different
- * orders; at most {@value #MAX_MEMBERS} members are known.
+ * orders; at most {@value KnownMembers#MAX_MEMBERS} members are known.
  */
 public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
@@ -83,8 +71,6 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         RECOVERY
     }
 
-    private static final int MAX_MEMBERS = 300;
-
     private static final Range<Duration> TO_FAILURE = new Range<>(Duration.ZERO, Duration.ofSeconds(10));
     private static final Range<Duration> FAILURE = new Range<>(Duration.ofSeconds(1), Duration.ofSeconds(4));
 
@@ -96,13 +82,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private final Context<GroupMessage, Timer> context;
     private final KnownLeader leader;
     private final PendingTimer<Timer> timer;
-    private final PeerShapes shapes;
-
-    /** All other known members, live or dead. */
-    private final Map<ProcessId, Address> members = new LinkedHashMap<>();
-
-    /** Members with an open request, by address. */
-    private final Map<Address, ProcessId> asked = new LinkedHashMap<>();
+    private final KnownMembers members;
+    private final GcdRegistration gcd;
+    private final PeerConnections peers;
 
     /** Higher members that refused the connection in this election. */
     private final Set<ProcessId> disconnected = new LinkedHashSet<>();
@@ -116,11 +98,6 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     /** The lower member that has announced itself while the leader is checked. That ends in following one of them. */
     private Optional<ProcessId> challenger = Optional.empty();
 
-    /** The leader that was announced before this member had joined. */
-    private Optional<ProcessId> announcedBefore = Optional.empty();
-
-    private boolean hasMembers;
-    private boolean hasJoined;
     private boolean isFeigning;
 
     /** Whether a lower member has announced itself in the grace period, or while the leader is checked. */
@@ -137,7 +114,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         this.context = context;
         this.leader = new KnownLeader(self, context);
         this.timer = new PendingTimer<>(context);
-        this.shapes = new PeerShapes(config.format());
+        this.members = new KnownMembers(self, context.self(), config);
+        this.gcd = new GcdRegistration(self, config, context, members, timer, this::elect);
+        this.peers = new PeerConnections(self, members, config.format(), context);
     }
 
     static ActorFactory<GroupMessage, Timer> factory(
@@ -147,63 +126,8 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     @Override
     public void onStart() {
-        join();
+        gcd.join();
         planFailure();
-    }
-
-    // ---- joining
-
-    private void join() {
-        context.close(config.gcd());
-        context.send(config.gcd(), new Join(self, context.self()));
-        timer.set(Timer.GCD_TIMEOUT, config.answerWithin());
-    }
-
-    private void onGcdAnswer(GroupMessage answer) {
-        context.close(config.gcd());
-        if (answer instanceof Members received) {
-            Set<Address> listeners = new LinkedHashSet<>(received.members().values());
-            members.entrySet()
-                    .removeIf(each -> listeners.contains(each.getValue())
-                            && !received.members().entrySet().contains(each));
-            merge(received.members());
-            context.emit(new MembersReceived(received.members().size()));
-            hasMembers = true;
-            if (isUnknown(announcedBefore)) {
-                announcedBefore = Optional.empty();
-                join();
-            } else {
-                joined();
-            }
-        } else {
-            String text = answer instanceof Reply reply ? reply.text() : "an invalid answer";
-            context.emit(new GcdRefused(PythonText.line(text)));
-            notJoined();
-        }
-    }
-
-    private void onNoGcd(String why) {
-        context.close(config.gcd());
-        context.emit(new GcdUnreachable(why));
-        notJoined();
-    }
-
-    private void joined() {
-        announcedBefore = Optional.empty();
-        if (!hasJoined) {
-            hasJoined = true;
-            context.emit(new Joined(self, config.order()));
-        }
-        elect();
-    }
-
-    /** A member that has received the list once can continue without the GCD. */
-    private void notJoined() {
-        if (hasMembers) {
-            joined();
-        } else {
-            timer.set(Timer.NEXT_JOIN, config.joinAgainAfter());
-        }
     }
 
     // ---- messages
@@ -211,10 +135,10 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     @Override
     public void onMessage(Address from, GroupMessage message) {
         if (from.equals(config.gcd())) {
-            if (timer.isFor(Timer.GCD_TIMEOUT)) {
-                onGcdAnswer(message);
+            if (gcd.isJoining()) {
+                gcd.onAnswer(message);
             }
-        } else if (asked.containsKey(from)) {
+        } else if (peers.hasRequestTo(from)) {
             onAnswer(from, message);
         } else if (isFeigning || isIgnored()) {
             context.close(from);
@@ -229,6 +153,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     }
 
     private void onRequest(Address from, GroupMessage message) {
+        peers.onRequest(message);
         if (message instanceof Election election) {
             onElection(from, election);
         } else if (message instanceof Coordinator coordinator) {
@@ -237,18 +162,14 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
             onProbe(from);
         } else if (message instanceof Hello) {
             context.send(from, Greeting.to(from));
-        } else if (message instanceof Ok ok) {
-            merge(ok.members());
+        } else if (message instanceof Ok) {
             onOk();
         }
     }
 
     private void onAnswer(Address from, GroupMessage message) {
-        ProcessId peer = Objects.requireNonNull(asked.remove(from));
-        context.close(from);
-        if (message instanceof Ok ok) {
-            merge(ok.members());
-            shapes.onAnswer(peer);
+        ProcessId peer = peers.onAnswer(from, message);
+        if (message instanceof Ok) {
             onOk();
         } else if (message instanceof ProbeAnswer) {
             silent.remove(peer);
@@ -257,23 +178,14 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     }
 
     private void onElection(Address from, Election election) {
-        merge(election.members());
-        election.from().filter(members::containsKey).ifPresent(peer -> shapes.onElection(peer, election));
-        Ok ok = new Ok(Optional.of(self), allMembers(), election.shape().flatMap(asking -> asking.answering));
-        context.send(from, ok);
-        election.from().map(members::get).ifPresent(listener -> {
-            if (election.callsBack() && !asked.containsKey(listener)) {
-                context.send(listener, ok);
-                context.close(listener);
-            }
-        });
-        if (hasJoined
+        peers.sendOk(from, election);
+        if (gcd.hasJoined()
                 && !isElecting()
                 && challenger.isEmpty()
                 && !timer.isFor(Timer.GRACE_PERIOD)
-                && !timer.isFor(Timer.GCD_TIMEOUT)) {
-            if (isUnknown(election.from())) {
-                join();
+                && !gcd.isJoining()) {
+            if (members.isUnknown(election.from())) {
+                gcd.join();
             } else {
                 elect();
             }
@@ -291,29 +203,27 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     }
 
     private void onCoordinator(Coordinator coordinator) {
-        merge(coordinator.members());
-        coordinator.leader().filter(members::containsKey).ifPresent(peer -> shapes.onCoordinator(peer, coordinator));
         Optional<ProcessId> announced = coordinator.leader().or(() -> likelyLeader(coordinator.members()));
-        if (!hasJoined) {
-            announcedBefore = announced;
+        if (!gcd.hasJoined()) {
+            gcd.onEarlyAnnouncement(announced);
         } else if (announced.equals(Optional.of(self))) {
             return;
         } else if (announced.isPresent() && isAbove(announced.get(), self)) {
             onHigherLeader(announced.get());
         } else if (timer.isFor(Timer.GRACE_PERIOD) || challenger.isPresent()) {
             isContested = true;
-        } else if (!isElecting() && !timer.isFor(Timer.GCD_TIMEOUT)) {
+        } else if (!isElecting() && !gcd.isJoining()) {
             elect();
         }
     }
 
     /** A member below the leader may announce itself because it could not reach the leader, or because that has failed. */
     private void onHigherLeader(ProcessId announced) {
-        Optional<ProcessId> current = leader.id().filter(id -> isAbove(id, announced) && members.containsKey(id));
+        Optional<ProcessId> current = leader.id().filter(id -> isAbove(id, announced) && members.contains(id));
         if (current.isPresent()) {
             stopAsking();
             challenger = Optional.of(announced);
-            ask(current.get(), election(current.get(), shapes.asking(current.get())));
+            peers.sendElection(current.get());
             timer.set(Timer.PROBE_TIMEOUT, config.answerWithin());
         } else {
             follow(announced);
@@ -329,7 +239,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     /** The leader of an announcement without a name. */
     private Optional<ProcessId> likelyLeader(ImmutableMap<ProcessId, Address> listed) {
-        ImmutableList<ProcessId> candidates = (listed.isEmpty() ? members : listed)
+        ImmutableList<ProcessId> candidates = (listed.isEmpty() ? members.others() : listed)
                 .keySet().stream()
                         .filter(id -> isAbove(id, self) && !(isElecting() && disconnected.contains(id)))
                         .sorted(config.order())
@@ -357,15 +267,10 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
-        if (peer.equals(config.gcd()) && timer.isFor(Timer.GCD_TIMEOUT)) {
-            onNoGcd(GcdObservation.why(why));
+        if (peer.equals(config.gcd()) && gcd.isJoining()) {
+            gcd.onNoAnswer(GcdObservation.why(why));
         }
-        ProcessId unanswered = asked.remove(peer);
-        if (unanswered != null) {
-            onNoAnswer(unanswered, why == DisconnectReason.CLOSED);
-        } else if (why == DisconnectReason.CLOSED) {
-            context.close(peer);
-        }
+        peers.onDisconnect(peer, why).ifPresent(member -> onNoAnswer(member, why == DisconnectReason.CLOSED));
     }
 
     /**
@@ -376,10 +281,10 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private void onNoAnswer(ProcessId peer, boolean isClosed) {
         boolean isChecking = timer.isFor(Timer.PROBE_TIMEOUT) && !leader.isSelf() && isCheckedByElection();
         if (isClosed && (isChecking || timer.isFor(Timer.ANSWER_TIMEOUT))) {
-            shapes.otherAsking(peer).ifPresent(shape -> ask(peer, election(peer, Optional.of(shape))));
+            peers.retryElection(peer);
         } else if (timer.isFor(Timer.ANSWER_TIMEOUT)) {
             disconnected.add(peer);
-            if (disconnected.containsAll(above())) {
+            if (disconnected.containsAll(members.above())) {
                 lead();
             }
         } else if (timer.isFor(Timer.PROBE_TIMEOUT) && !leader.isSelf()) {
@@ -388,7 +293,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
             } else {
                 onLeaderFailure();
             }
-        } else if (timer.isFor(Timer.PROBE_TIMEOUT) && asked.isEmpty()) {
+        } else if (timer.isFor(Timer.PROBE_TIMEOUT) && !peers.hasRequests()) {
             rest();
         }
     }
@@ -397,38 +302,37 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     @Override
     public void onTimer(Timer fired) {
-        if (fired == Timer.FAILURE) {
-            feignFailure();
-            return;
-        } else if (fired == Timer.RECOVERY) {
-            isFeigning = false;
-            onStart();
-            return;
+        if (timer.isFor(fired)) {
+            timer.fired();
         }
-        timer.fired();
         switch (fired) {
-            case NEXT_JOIN -> join();
+            case NEXT_JOIN -> gcd.join();
             case GCD_TIMEOUT ->
-                onNoGcd("no answer within " + config.answerWithin().toMillis() + " ms");
+                gcd.onNoAnswer("no answer within " + config.answerWithin().toMillis() + " ms");
             case ANSWER_TIMEOUT -> lead();
-            case COORDINATOR_TIMEOUT -> {
-                context.emit(new ElectionRestarted());
-                askHigherMembers();
-            }
-            case GRACE_PERIOD -> {
-                if (isContested) {
-                    elect();
-                } else {
-                    rest();
-                }
-            }
+            case COORDINATOR_TIMEOUT -> repeatElection();
+            case GRACE_PERIOD -> onGracePeriodOver();
             case NEXT_PROBE -> probe();
             case PROBE_TIMEOUT -> onNoProbeAnswer();
-            default -> throw new AssertionError("unhandled: " + fired);
+            case FAILURE -> feignFailure();
+            case RECOVERY -> recover();
+        }
+    }
+
+    private void onGracePeriodOver() {
+        if (isContested) {
+            elect();
+        } else {
+            rest();
         }
     }
 
     // ---- the election
+
+    private void repeatElection() {
+        context.emit(new ElectionRestarted());
+        askHigherMembers();
+    }
 
     private void elect() {
         leader.startElection();
@@ -439,48 +343,25 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         stopAsking();
         isContested = false;
         disconnected.clear();
-        ImmutableList<ProcessId> above = above();
+        ImmutableList<ProcessId> above = members.above();
         if (above.isEmpty()) {
             lead();
             return;
         }
-        above.forEach(id -> ask(id, election(id, shapes.asking(id))));
+        above.forEach(peers::sendElection);
         timer.set(Timer.ANSWER_TIMEOUT, config.answerWithin());
-    }
-
-    private Election election(ProcessId to, Optional<Asking> shape) {
-        return new Election(Optional.of(self), Optional.of(to), allMembers(), shape);
-    }
-
-    private void ask(ProcessId peer, GroupMessage request) {
-        Address address = members.get(peer);
-        if (address != null) {
-            context.close(address);
-            asked.put(address, peer);
-            context.send(address, request);
-        }
     }
 
     /** Answers to earlier requests do not matter any more. */
     private void stopAsking() {
-        asked.keySet().forEach(context::close);
-        asked.clear();
+        peers.cancelRequests();
         challenger = Optional.empty();
     }
 
     private void lead() {
         stopAsking();
         leader.accept(self);
-        ImmutableMap<ProcessId, Address> upToSelf = allMembers().entrySet().stream()
-                .filter(each -> !isAbove(each.getKey(), self))
-                .collect(ImmutableMap.toImmutableMap(Map.Entry::getKey, Map.Entry::getValue));
-        members.forEach((id, address) -> {
-            context.close(address);
-            for (Optional<Announcing> shape : shapes.announcing(id)) {
-                context.send(address, new Coordinator(Optional.of(self), Optional.of(id), upToSelf, shape));
-                context.close(address);
-            }
-        });
+        peers.sendCoordinator();
         timer.set(Timer.GRACE_PERIOD, config.answerWithin());
     }
 
@@ -488,16 +369,18 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     /** A follower probes its leader. A leader probes the higher members, which were dead when it began to lead. */
     private void probe() {
-        if (isUnknown(leader.id())) {
-            join();
+        if (members.isUnknown(leader.id())) {
+            gcd.join();
             return;
         }
-        probed().forEach(id -> ask(id, isCheckedByElection() ? election(id, shapes.asking(id)) : new Probe()));
+        probed().forEach(isCheckedByElection() ? peers::sendElection : peers::sendProbe);
         timer.set(Timer.PROBE_TIMEOUT, config.answerWithin());
     }
 
     private ImmutableList<ProcessId> probed() {
-        return leader.isSelf() ? above() : leader.id().map(ImmutableList::of).orElse(ImmutableList.of());
+        return leader.isSelf()
+                ? members.above()
+                : leader.id().map(ImmutableList::of).orElse(ImmutableList.of());
     }
 
     private boolean isCheckedByElection() {
@@ -532,7 +415,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         } else {
             stopAsking();
             leader.lose();
-            join();
+            gcd.join();
         }
     }
 
@@ -547,49 +430,22 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private void feignFailure() {
         Duration length = drawn("failure length", FAILURE);
         isFeigning = true;
-        hasJoined = false;
         leader.forget();
         timer.cancel();
         stopAsking();
-        context.close(config.gcd());
+        gcd.leave();
         context.emit(new FailureFeigned(length));
         context.emit(new Withdrew());
         context.setTimer(Timer.RECOVERY, length);
     }
 
+    private void recover() {
+        isFeigning = false;
+        onStart();
+    }
+
     private Duration drawn(String purpose, Range<Duration> range) {
         return context.random(purpose).between(range.low(), range.high());
-    }
-
-    // ---- members
-
-    /** Adds members whose address is not taken, so that made-up identities cannot multiply the requests to one address. */
-    private void merge(ImmutableMap<ProcessId, Address> received) {
-        Set<Address> taken = new LinkedHashSet<>(members.values());
-        taken.add(context.self());
-        taken.add(config.gcd());
-        received.forEach((id, address) -> {
-            if (!id.equals(self) && (members.containsKey(id) || members.size() < MAX_MEMBERS) && taken.add(address)) {
-                members.put(id, address);
-            }
-        });
-    }
-
-    /** Whether the address of a member is unknown: it has joined later, and the GCD knows it. */
-    private boolean isUnknown(Optional<ProcessId> id) {
-        return id.filter(known -> !known.equals(self) && !members.containsKey(known))
-                .isPresent();
-    }
-
-    private ImmutableMap<ProcessId, Address> allMembers() {
-        return ImmutableMap.<ProcessId, Address>builder()
-                .putAll(members)
-                .put(self, context.self())
-                .buildOrThrow();
-    }
-
-    private ImmutableList<ProcessId> above() {
-        return members.keySet().stream().filter(id -> isAbove(id, self)).collect(ImmutableList.toImmutableList());
     }
 
     private boolean isAbove(ProcessId one, ProcessId other) {
