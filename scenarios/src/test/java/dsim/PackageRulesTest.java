@@ -85,6 +85,15 @@ class PackageRulesTest {
             .ignoreDependency(alwaysTrue(), resideInAnyPackage(SHARED_GROUND.toArray(String[]::new)))
             .because("each is read, tested and removed alone");
 
+    /** The formats of earlier releases are known in one place. */
+    @ArchTest
+    static final ArchRule MIGRATION_IS_HIDDEN = noClasses()
+            .that()
+            .resideOutsideOfPackage("dsim.scenarios.stored..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dsim.scenarios.stored.migration");
+
     private static ArchRule importsGoOneWay() {
         List<ArchRule> rules = new ArrayList<>();
         List<String> below = new ArrayList<>();

@@ -39,6 +39,11 @@ final class MessageEncoder {
         int size() {
             return bytes.length;
         }
+
+        @Override
+        public String toString() {
+            return size() + " bytes";
+        }
     }
 
     private record Side(int node, Address peer) {}

@@ -1,14 +1,15 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Listing;
 import dsim.document.Numbers;
+import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
@@ -18,6 +19,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.Divergence;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ReplayReport;
 import dsim.scenarios.compile.Overrides;
@@ -25,6 +27,7 @@ import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Results;
 import dsim.trace.Digest.Checkpoints;
 import dsim.trace.EventWindow;
 import dsim.trace.TraceEvent;
@@ -32,8 +35,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,12 +85,19 @@ final class DiffCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** A run, and what distinguishes it from the other. */
-    private record Side(String title, NamedRun run, SpaceTimeRecorder diagram, RunResult result) {
+    /** A run, and what distinguishes it from the other. Digest and results of a run that was not repeated are the stored ones. */
+    private record Side(
+            String title,
+            NamedRun run,
+            SpaceTimeRecorder diagram,
+            RunResult result,
+            Optional<Divergence> stored,
+            Results results) {
 
         static Side of(String letter, NamedRun run, List<String> changes) throws IOException {
             SpaceTimeRecorder diagram = run.isLive() ? SpaceTimeRecorder.live() : SpaceTimeRecorder.simulated();
-            RunResult result = run.run(diagram);
+            NamedRun.Execution execution = run.run(diagram);
+            RunResult result = execution.result();
             return new Side(
                     letter + ": " + result.scenario().name() + ", seed "
                             + result.scenario().seed()
@@ -95,7 +107,15 @@ final class DiffCommand implements Callable<Integer> {
                                     .collect(Collectors.joining()),
                     run,
                     diagram,
-                    result);
+                    result,
+                    execution.divergence(),
+                    execution.divergence().flatMap(Divergence::stored).orElseGet(() -> Results.of(result)));
+        }
+
+        String digest() {
+            return stored.map(Divergence::digest)
+                    .filter(digest -> !digest.isEmpty())
+                    .orElseGet(result::digest);
         }
 
         ImmutableList<TraceEvent> events(long after, long upTo) throws IOException {
@@ -128,9 +148,16 @@ final class DiffCommand implements Callable<Integer> {
     private static Document report(Side a, Side b) throws IOException {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(Facts.of("", "", run("a", a), run("b", b)), checks(a, b), metrics(a, b));
-        String summary = "all events are the same";
-        boolean isSame = a.result().digest().equals(b.result().digest());
-        if (!isSame) {
+        ImmutableList<String> warnings = Stream.of(a, b)
+                .flatMap(side ->
+                        side.stored().map(stored -> stored.warning(side.run().name())).stream())
+                .collect(ImmutableList.toImmutableList());
+        sections.add(new Paragraphs("warnings", "Warnings", warnings));
+        boolean isSame = a.digest().equals(b.digest());
+        String summary = isSame
+                ? "all events are the same"
+                : "the digests differ; run again by this version, both have the same events";
+        if (!isSame && !a.result().digest().equals(b.result().digest())) {
             Checkpoints.Span span =
                     a.result().marks().firstDifference(b.result().marks());
             ImmutableList<TraceEvent> inA = a.events(span.after() - BEFORE, span.upTo() + AFTER);
@@ -156,29 +183,20 @@ final class DiffCommand implements Callable<Integer> {
         return new Fact(
                 key,
                 side.title(),
-                side.result().outcome() + ", "
-                        + Numbers.grouped(side.result().events()) + " events, digest "
-                        + side.result().digest());
+                side.results().get(Results.Key.of(Results.VERDICT)) + ", "
+                        + Numbers.grouped(
+                                side.results().number(Results.Key.of("events")).orElse(0), 0) + " events, digest "
+                        + side.digest());
     }
 
     private static Table checks(Side a, Side b) {
         Table.Builder table = Table.titled(
                 "checks", "Checks", Column.words("check", "check"), Column.words("a", "A"), Column.words("b", "B"));
-        ImmutableSet.Builder<String> names = ImmutableSet.builder();
-        a.result().verdicts().forEach(verdict -> names.add(verdict.name()));
-        b.result().verdicts().forEach(verdict -> names.add(verdict.name()));
-        for (String name : names.build()) {
-            table.row(name, verdict(a, name), verdict(b, name));
-        }
+        Sets.union(a.results().values().keySet(), b.results().values().keySet()).stream()
+                .filter(Results.Key::isOutcomeOfCheck)
+                .forEach(check -> table.row(
+                        check.name(), a.results().shown(check), b.results().shown(check)));
         return table.build();
-    }
-
-    private static Value verdict(Side side, String name) {
-        return side.result().verdicts().stream()
-                .filter(verdict -> verdict.name().equals(name))
-                .findFirst()
-                .<Value>map(verdict -> new Value.Check(verdict.holds()))
-                .orElse(Value.NONE);
     }
 
     private static Table metrics(Side a, Side b) {
@@ -188,21 +206,23 @@ final class DiffCommand implements Callable<Integer> {
                 Column.words("metric", "metric"),
                 Column.numbers("a", "A", ""),
                 Column.numbers("b", "B", ""));
-        a.result().metrics().forEach((name, ofA) -> {
-            Measured ofB = b.result().metrics().get(name);
-            if (ofB != null && !ofA.value().equals(ofB.value())) {
-                table.row(name, number(ofA), number(ofB));
+        a.result().metrics().forEach((name, measured) -> {
+            Results.Key key = new Results.Key(Results.METRICS, name, Results.VALUE);
+            OptionalDouble ofA = a.results().number(key);
+            OptionalDouble ofB = b.results().number(key);
+            if (a.results().values().containsKey(key) && b.results().values().containsKey(key) && !ofA.equals(ofB)) {
+                table.row(name, number(ofA, measured), number(ofB, measured));
             }
         });
         return table.build();
     }
 
-    private static Value number(Measured measured) {
-        return measured.value().isPresent()
+    private static Value number(OptionalDouble value, Measured metric) {
+        return value.isPresent()
                 ? new Value.Quantity(
-                        measured.value().getAsDouble(),
-                        measured.value().getAsDouble() % 1 == 0 ? 0 : 3,
-                        measured.unit().symbol())
+                        value.getAsDouble(),
+                        value.getAsDouble() % 1 == 0 ? 0 : 3,
+                        metric.unit().symbol())
                 : Value.NONE;
     }
 

@@ -154,11 +154,13 @@ final class ExportCommand implements Callable<Integer> {
     /** Executes the run, and requires that it has the nodes and types to select. */
     private RunResult execute(NamedRun named, TraceSink sink) throws IOException {
         Set<String> seen = new TreeSet<>();
-        RunResult result = named.run(sink, event -> {
+        NamedRun.Execution execution = named.run(sink, event -> {
             if (TYPED.contains(event.kind())) {
                 seen.add(MessageTypes.nameOf(event.subject()));
             }
         });
+        execution.divergence().ifPresent(stored -> console.report(stored.warning(run)));
+        RunResult result = execution.result();
         requireNodes(result);
         result.scenario().algorithms().forEach(algorithm -> seen.addAll(algorithm.messageTypes()));
         types.stream().filter(type -> !seen.contains(type)).findFirst().ifPresent(type -> {

@@ -3,6 +3,10 @@ package dsim.scenarios.cli;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.Paragraphs;
+import dsim.document.Status;
+import dsim.reports.print.PlainText;
+import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -10,15 +14,15 @@ import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.record.JournalReport;
 import dsim.scenarios.cli.record.RecordedRun;
 import dsim.scenarios.cli.record.RecordingReplay;
 import dsim.scenarios.cli.record.ReplayReport;
 import dsim.scenarios.cli.record.Submissions;
+import dsim.scenarios.cli.record.Verification;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.Replay;
-import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.run.ScenarioRun;
@@ -48,7 +52,8 @@ final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "DIR|FILE",
             arity = "1..*",
-            description = "The directory of a record, or its run.json, or the recording of a live run.")
+            description =
+                    "The directory of a record, or its run.json, or the recording of a live run; or a journal to show.")
     private List<Path> all = new ArrayList<>();
 
     @Option(
@@ -68,10 +73,7 @@ final class ReplayCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         files.check(console);
         if (against.isPresent()) {
-            Document report = new Submissions(console, against.get()).report(all);
-            files.print(console, report);
-            files.write(report);
-            return ExitCode.of(report.status());
+            return print(new Submissions(console, against.get()).report(all));
         } else if (all.size() > 1) {
             throw new UsageException("to check several records, name their scenario: --against SCENARIO");
         }
@@ -93,6 +95,13 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
+    /** Prints a report and returns the exit code. What could not be verified is no success. */
+    private int print(Document report) {
+        files.print(console, report);
+        files.write(report);
+        return report.status() == Status.INCONCLUSIVE ? ExitCode.DIVERGED : ExitCode.of(report.status());
+    }
+
     /**
      * Replays a record.
      *
@@ -101,6 +110,9 @@ final class ReplayCommand implements Callable<Integer> {
     private int replay(Path given, Path record) throws IOException {
         Path file = RecordedRun.file(console, record);
         try {
+            if (JournalReport.isJournal(file)) {
+                return print(JournalReport.of(file, CodeFingerprint.of(console.algorithms())));
+            }
             return RecordingReplay.isRecording(file)
                     ? new RecordingReplay(console, files).replay(file)
                     : replay(RecordedRun.read(console, record));
@@ -119,71 +131,56 @@ final class ReplayCommand implements Callable<Integer> {
         try (Interruption interruption = new Interruption(console);
                 Progress progress = new Progress(console)) {
             sinks.add(interruption, progress);
-            Replay replay = Replay.of(
-                    run.record(), run.scenario(), run.log(), sinks.build().toArray(TraceSink[]::new));
+            Verification verification = Verification.of(run, sinks.build().toArray(TraceSink[]::new));
             if (interruption.isWanted()) {
                 console.report("interrupted: the replay is incomplete");
                 return ExitCode.INTERRUPTED;
             }
-            requireUnmodified(replay, run.text());
-            if (replay.difference().isPresent()) {
-                files.print(console, ReplayReport.of(replay, replay.difference().get()));
+            Optional<String> modification = verification.modification();
+            if (modification.isPresent()) {
+                throw new BrokenRecordException(modification.get());
+            }
+            boolean differs = verification.difference().isPresent();
+            if (differs) {
+                files.print(console, ReplayReport.of(verification));
             } else if (files.isJson()) {
-                files.print(console, page(replay, timeline, diagram));
+                files.print(console, page(verification, timeline, diagram));
             } else {
-                console.out().println(identical(replay));
+                console.out().println(identical(verification));
+                PlainText corrected = new PlainText();
+                verification.correctedResults().forEach(each -> corrected.paragraph("corrected", each));
+                console.out().print(corrected);
             }
             if (files.isAsked()) {
-                files.write(page(replay, timeline, diagram));
+                files.write(page(verification, timeline, diagram));
             }
-            return replay.difference().isPresent() ? ExitCode.DIVERGED : ExitCode.OK;
+            return differs ? ExitCode.DIVERGED : ExitCode.OK;
         }
     }
 
-    private Document page(Replay replay, RunTimeline timeline, SpaceTimeRecorder diagram) {
+    private Document page(Verification verification, RunTimeline timeline, SpaceTimeRecorder diagram) {
+        Replay replay = verification.replay();
         RunReport report = new RunReport(replay.again())
                 .charts(timeline)
                 .diagram(Optional.of(diagram.diagram(
                         replay.again(), again -> ScenarioRun.of(replay.again().scenario(), again))));
-        replay.difference()
-                .ifPresentOrElse(
-                        difference -> report.sections(
-                                ReplayReport.of(replay, difference).sections()),
-                        () -> report.fact(Facts.fact("replay", identical(replay))));
+        if (verification.difference().isPresent()) {
+            report.sections(ReplayReport.of(verification).sections());
+        } else {
+            report.sections(ImmutableList.of(
+                            new Paragraphs("corrected", "Corrected results", verification.correctedResults())))
+                    .fact(Facts.fact("replay", identical(verification)));
+        }
         return report.next(console.call().with("replay", all.get(0).toString())).document();
     }
 
-    private static String identical(Replay replay) {
+    private static String identical(Verification verification) {
+        Replay replay = verification.replay();
         return String.format(
                 Locale.ROOT,
                 "identical: %,d events, digest %s, by %s",
                 replay.again().events(),
                 replay.again().digest(),
-                RecordedRun.versions(replay.record().plan().version()));
-    }
-
-    private static void requireUnmodified(Replay replay, String text) throws BrokenRecordException {
-        boolean isIntact =
-                RunRecord.isIntact(text, RecordedRun.isOwn(replay.record().plan()));
-        if (replay.difference().isPresent()) {
-            if (!isIntact) {
-                throw new BrokenRecordException("the record was modified, and the run differs from it");
-            }
-            return;
-        }
-        Optional<String> changed = replay.changedField(text);
-        if (changed.isPresent()) {
-            throw new BrokenRecordException(
-                    "the replay has the same events, but a different '" + changed.get() + "': the record was modified");
-        }
-        if (replay.logDifference().isPresent()
-                && RecordedRun.isOwn(replay.record().plan())) {
-            throw new BrokenRecordException("the replay has the same events, but line "
-                    + replay.logDifference().get().upTo() + " of " + RecordFolder.EVENTS
-                    + " differs: the record was modified");
-        }
-        if (!isIntact) {
-            throw new BrokenRecordException("the replay has the same events, but the text of the record was modified");
-        }
+                RecordedRun.versions(verification.run().stored().origin()));
     }
 }

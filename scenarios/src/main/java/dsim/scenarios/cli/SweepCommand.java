@@ -8,7 +8,6 @@ import dsim.algorithm.MetricDefinition;
 import dsim.document.Document;
 import dsim.reports.print.MarkdownPrinter;
 import dsim.reports.stats.StopRule;
-import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -19,6 +18,7 @@ import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.UsageMistake;
+import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.model.RunMetrics;
@@ -61,7 +61,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class SweepCommand implements Callable<Integer> {
 
-    private static final Path JOURNALS = Path.of("dsim-sweeps");
     private static final String SEEDS = "1..30";
     private static final String SEEDS_WITH_TARGET = "1..1000";
     private static final int POINTS_MAX = 10_000;
@@ -264,10 +263,12 @@ final class SweepCommand implements Callable<Integer> {
     // ---- runs
 
     private int execute(SweepPlan plan) throws IOException, InterruptedException {
-        Path path = JOURNALS.resolve(plan.points().get(0).scenario().name() + ".jsonl");
+        JournalPlace place =
+                JournalPlace.open(console, plan.points().get(0).scenario().name(), fresh);
+        Path path = place.path();
         SweepResult result;
         try (Interruption interruption = new Interruption(console);
-                Journal journal = open(path)) {
+                Journal journal = place.journal()) {
             long kept = plan.target().isPresent() ? 0 : journal.count(plan);
             if (kept > 0) {
                 console.report(
@@ -281,16 +282,6 @@ final class SweepCommand implements Callable<Integer> {
             }
             print(new SweepReport(result, Given.overrides(options.set(), until), this::again), result, path);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(result.outcome());
-        }
-    }
-
-    private Journal open(Path path) {
-        try {
-            return Journal.open(console.directory().resolve(path), CodeFingerprint.of(console.algorithms()), fresh);
-        } catch (Journal.BusyException e) {
-            throw new UsageException("another sweep of this scenario is running: it uses " + path);
-        } catch (IOException e) {
-            throw new UsageException(path + " cannot be used: " + IoErrors.of(e));
         }
     }
 

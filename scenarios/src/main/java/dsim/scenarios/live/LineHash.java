@@ -5,7 +5,7 @@ import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** A hash of all lines of a recording. The last line carries it, so that a replay notices a change of any byte. */
+/** A hash of all lines of a recording. The last line carries it, so that a replay notices a change of any value. */
 final class LineHash {
 
     private static final String FIELD = "sha256";
@@ -32,8 +32,8 @@ final class LineHash {
     }
 
     /** Whether the last line carries the hash of the lines that were added. */
-    boolean isIn(Map<?, ?> last) {
+    boolean isIn(Map<?, ?> last, boolean isRequired) {
         Object recorded = last.get(FIELD);
-        return recorded == null ? last.size() == OTHER_FIELDS : recorded.equals(hash.toString());
+        return recorded == null ? !isRequired && last.size() == OTHER_FIELDS : recorded.equals(hash.toString());
     }
 }

@@ -3,6 +3,7 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableBiMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
 import dsim.live.LiveReplay;
 import dsim.live.LiveSummary;
@@ -14,6 +15,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunEvaluator;
+import dsim.scenarios.stored.Build;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.trace.TraceSink;
 import java.io.IOException;
@@ -23,13 +25,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The result of replaying a recorded live run from its inputs.
  *
  * @param recording the header of the recording
  * @param result the result of the replay
- * @param steps the number of steps replayed
+ * @param steps the number of recorded steps
+ * @param skipped the number of steps after the first difference that no longer fit the run
+ * @param recordedEffects the kinds of all recorded effects, such as {@code sends}
+ * @param effects the kinds of all replayed effects
+ * @param digest the recorded digest; empty if the recording is truncated
+ * @param isModified whether the hash of a recording with a different step is wrong
  * @param difference the first step whose effects differ from the recorded ones, if any
  * @param brokenOff a sentence on where the recording is truncated; empty if it is complete
  */
@@ -37,29 +45,40 @@ public record LiveReplayRun(
         Recording recording,
         LiveResult result,
         long steps,
+        long skipped,
+        ImmutableMultiset<String> recordedEffects,
+        ImmutableMultiset<String> effects,
+        Optional<String> digest,
+        boolean isModified,
         Optional<Difference> difference,
         Optional<String> brokenOff) {
 
     /**
      * A step whose effects differ.
      *
-     * @param number the position of the step in the recording, from 1; one more than the last if only the results differ
+     * @param number the position of the step in the recording, from 1
      * @param recorded the recorded step
      * @param again the replayed step
      * @param at the index of the first different effect
      */
     public record Difference(long number, Step recorded, Step again, int at) {}
 
+    /** Whether the replay has the recorded effects and digest. */
+    public boolean isIdentical() {
+        return difference.isEmpty() && digest.map(result.run().digest()::equals).orElse(true);
+    }
+
     /**
-     * Replays a recording.
+     * Replays a recording to its end, also beyond a difference.
      *
      * @param text the recording
+     * @param build this program
      * @param listeners see every event, with the names of the nodes
-     * @throws BrokenRecordException if it is damaged elsewhere than at its end, or is invalid
+     * @throws BrokenRecordException if it is damaged elsewhere than at its end, is invalid, or is of a later release
      */
-    public static LiveReplayRun of(Reader text, AlgorithmRegistry registry, TraceSink... listeners)
+    public static LiveReplayRun of(Reader text, AlgorithmRegistry registry, Build build, TraceSink... listeners)
             throws BrokenRecordException, IOException {
-        return new Replayer(text, registry, ImmutableList.copyOf(listeners)).run();
+        return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run();
     }
 
     /** Replays one recording. */
@@ -69,15 +88,18 @@ public record LiveReplayRun(
         private final Recording recording;
         private final RunEvaluator evaluator;
         private final LiveReplay replay;
+        private final ImmutableMultiset.Builder<String> recordedEffects = ImmutableMultiset.builder();
+        private final ImmutableMultiset.Builder<String> effects = ImmutableMultiset.builder();
         private long steps;
+        private long skipped;
         private long lastAt;
         private Optional<Difference> difference = Optional.empty();
         private Optional<Map<?, ?>> end = Optional.empty();
 
-        Replayer(Reader text, AlgorithmRegistry registry, ImmutableList<TraceSink> listeners)
+        Replayer(Reader text, AlgorithmRegistry registry, Build build, ImmutableList<TraceSink> listeners)
                 throws BrokenRecordException, IOException {
             this.lines = new RecordLines(text);
-            this.recording = Recording.parse(lines.first());
+            this.recording = Recording.parse(lines.first(), build);
             ImmutableMap<Address, Address> known = known(recording.addresses());
             Scenario scenario = scenario(recording, registry, known);
             this.evaluator = new RunEvaluator(scenario);
@@ -112,18 +134,20 @@ public record LiveReplayRun(
             if (reading.scenario().isEmpty()) {
                 Diagnostic first = reading.problems().get(0);
                 throw new BrokenRecordException(
-                        "line " + first.place().line() + " of its definition is invalid: " + first.sentence());
+                        "line " + first.place().line() + " of its definition is invalid (recorded by "
+                                + recording.origin() + "): " + first.sentence());
             }
             return reading.orThrow();
         }
 
         LiveReplayRun run() throws BrokenRecordException, IOException {
+            UnaryOperator<Map<?, ?>> current = recording.origin().stepReader();
             Optional<Map<?, ?>> line = lines.next();
-            while (line.isPresent() && difference.isEmpty() && end.isEmpty()) {
+            while (line.isPresent() && end.isEmpty()) {
                 if (line.get().containsKey("ended")) {
                     end = line;
                 } else {
-                    compare(StepJson.read(line.get()));
+                    compare(StepJson.read(current.apply(line.get())));
                 }
                 line = lines.next();
             }
@@ -135,53 +159,72 @@ public record LiveReplayRun(
         }
 
         private void compare(Step recorded) throws BrokenRecordException {
+            steps++;
+            lastAt = Math.max(lastAt, recorded.atNanos());
+            recorded.effects().forEach(effect -> recordedEffects.add(kind(effect)));
             Step again;
             try {
                 again = replay.replay(recorded);
             } catch (IllegalArgumentException e) {
-                throw new BrokenRecordException("line " + lines.number() + ": impossible step: " + e.getMessage());
+                if (difference.isEmpty()) {
+                    throw new BrokenRecordException("line " + lines.number() + ": impossible step: " + e.getMessage());
+                }
+                skipped++;
+                return;
             }
-            lastAt = recorded.atNanos();
-            if (again.effects().equals(recorded.effects())) {
-                steps++;
-            } else {
+            again.effects().forEach(effect -> effects.add(kind(effect)));
+            if (difference.isEmpty() && !again.effects().equals(recorded.effects())) {
                 int at = 0;
                 while (at < Math.min(again.effects().size(), recorded.effects().size())
                         && again.effects().get(at).equals(recorded.effects().get(at))) {
                     at++;
                 }
-                difference = Optional.of(new Difference(steps + 1, recorded, again, at));
+                difference = Optional.of(new Difference(steps, recorded, again, at));
             }
+        }
+
+        /** The first word of an effect, or the first two if that is "is". */
+        private static String kind(String effect) {
+            int end = effect.indexOf(' ', "is ".length());
+            return end < 0 ? effect : effect.substring(0, end);
         }
 
         private LiveReplayRun result() throws BrokenRecordException {
             LiveSummary.Reason why = LiveSummary.Reason.STOPPED;
             long lasted = lastAt;
+            Optional<String> digest = Optional.empty();
+            boolean isModified = false;
             if (end.isPresent()) {
+                digest = Optional.of(JsonReader.text(end.get(), "digest"));
+                isModified = !lines.areIntact(end.get(), recording.origin().isAlwaysHashed());
+                requireConsistent(end.get(), isModified);
                 why = why(JsonReader.text(end.get(), "ended"));
                 lasted = JsonReader.number(end.get(), "at", Long.MAX_VALUE);
             }
             LiveSummary ended = replay.summary(why, Duration.ofNanos(lasted));
             LiveResult result = LiveRun.judged(evaluator, ended);
-            if (difference.isEmpty() && end.isPresent()) {
-                requireSameEnd(result, end.get());
-            }
-            Optional<String> brokenOff =
-                    difference.isPresent() || end.isPresent() ? Optional.empty() : Optional.of(lines.brokenOff());
-            return new LiveReplayRun(recording, result, steps, difference, brokenOff);
+            Optional<String> brokenOff = end.isPresent() ? Optional.empty() : Optional.of(lines.brokenOff());
+            return new LiveReplayRun(
+                    recording,
+                    result,
+                    steps,
+                    skipped,
+                    recordedEffects.build(),
+                    effects.build(),
+                    digest,
+                    isModified,
+                    difference,
+                    brokenOff);
         }
 
-        private void requireSameEnd(LiveResult result, Map<?, ?> recorded) throws BrokenRecordException {
-            if (JsonReader.number(recorded, "steps", Long.MAX_VALUE) != steps) {
-                throw new BrokenRecordException("steps are missing: it has " + steps + " of "
-                        + JsonReader.number(recorded, "steps", Long.MAX_VALUE));
-            }
-            if (!JsonReader.text(recorded, "digest").equals(result.run().digest())) {
-                throw new BrokenRecordException("the replay has the same steps, but the digest "
-                        + result.run().digest() + ", not " + JsonReader.text(recorded, "digest")
-                        + ": the record was modified");
-            }
-            if (!lines.areIntact(recorded)) {
+        /** A different step tells more than these errors, so it is reported in their place. */
+        private void requireConsistent(Map<?, ?> last, boolean isModified) throws BrokenRecordException {
+            long recorded = JsonReader.number(last, "steps", Long.MAX_VALUE);
+            if (isModified && difference.isPresent()) {
+                return;
+            } else if (recorded != steps) {
+                throw new BrokenRecordException("steps are missing: it has " + steps + " of " + recorded);
+            } else if (isModified) {
                 throw new BrokenRecordException(
                         "the replay has the same steps, but the text of the record was modified");
             }

@@ -55,7 +55,7 @@ public final class LiveRun implements AutoCloseable {
                     group.program().storage().ifPresent(storage -> host.store(node.host(), storage));
                 }
             }
-            recorder.ifPresent(each -> each.begin(new Recording(version, plan, addresses())));
+            recorder.ifPresent(each -> each.begin(version, scenario, plan, addresses()));
         } catch (EndpointException | RuntimeException e) {
             host.close();
             throw e;

@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
@@ -19,6 +20,8 @@ final class RecordLines {
     private int from;
     private int to;
     private int number;
+    private int lastNumber;
+    private boolean lacksEnd;
     private boolean isTorn;
 
     RecordLines(Reader text) {
@@ -32,7 +35,8 @@ final class RecordLines {
 
     /** Reads the first line, which is required. */
     String first() throws BrokenRecordException, IOException {
-        return line().orElseThrow(() -> new BrokenRecordException("the first line is incomplete"));
+        return line().filter(line -> !lacksEnd || line.endsWith("}}"))
+                .orElseThrow(() -> new BrokenRecordException("the first line is incomplete"));
     }
 
     /** Reads the next line; empty if it is missing or incomplete. */
@@ -44,12 +48,29 @@ final class RecordLines {
         try {
             return Optional.of(JsonReader.object(line.get()));
         } catch (BrokenRecordException e) {
+            if (lacksEnd) {
+                isTorn = true;
+                return Optional.empty();
+            }
             throw new BrokenRecordException("line " + number + ": " + e.getMessage());
         }
     }
 
-    /** A line with its end. */
+    /** The next line that is not blank, without what Git and editors add to it. */
     private Optional<String> line() throws BrokenRecordException, IOException {
+        while (!lacksEnd) {
+            String line = TextFile.unmarked(rawLine()).strip();
+            if (!line.isEmpty()) {
+                hash.add(line);
+                lastNumber = number;
+                return Optional.of(line);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The characters up to the next line end, or up to the end of the text. */
+    private String rawLine() throws BrokenRecordException, IOException {
         StringBuilder line = new StringBuilder();
         number++;
         while (true) {
@@ -57,8 +78,8 @@ final class RecordLines {
                 from = 0;
                 to = Math.max(0, text.read(buffer));
                 if (to == 0) {
-                    isTorn = line.length() > 0;
-                    return Optional.empty();
+                    lacksEnd = true;
+                    return line.toString();
                 }
             }
             int end = from;
@@ -72,21 +93,20 @@ final class RecordLines {
             }
             if (from < to) {
                 from++;
-                hash.add(line.toString());
-                return Optional.of(line.toString());
+                return line.toString();
             }
         }
     }
 
     /** Whether the last line carries the hash of all lines. */
-    boolean areIntact(Map<?, ?> last) {
-        return hash.isIn(last);
+    boolean areIntact(Map<?, ?> last, boolean isHashRequired) {
+        return hash.isIn(last, isHashRequired);
     }
 
     /** A sentence on where the recording is truncated. */
     String brokenOff() {
         return isTorn
                 ? "the recording is truncated in line " + number + ", which was ignored"
-                : "the recording is truncated after line " + (number - 1);
+                : "the recording is truncated after line " + lastNumber;
     }
 }

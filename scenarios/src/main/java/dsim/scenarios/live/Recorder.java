@@ -1,10 +1,14 @@
 package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.live.Step;
 import dsim.live.StepSink;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.stored.Build;
+import dsim.scenarios.stored.Origin;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,13 +26,16 @@ public final class Recorder implements StepSink, Closeable {
 
     private final Path file;
     private final long limitBytes;
+    private final String fingerprint;
     private final OutputStream out;
     private final LineHash hash = new LineHash();
     private long bytes;
     private long steps;
+    private boolean hasFailed;
     private Optional<String> stopped = Optional.empty();
 
-    private Recorder(Path file, long limitBytes) throws IOException {
+    private Recorder(Path file, long limitBytes, String fingerprint) throws IOException {
+        this.fingerprint = fingerprint;
         this.file = file;
         this.limitBytes = limitBytes;
         this.out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -38,14 +45,16 @@ public final class Recorder implements StepSink, Closeable {
      * Creates a recording.
      *
      * @param limitBytes the size limit of the file
+     * @param fingerprint identifies the build of this program
      * @throws IOException if the file exists or cannot be written
      */
-    public static Recorder in(Path file, long limitBytes) throws IOException {
-        return new Recorder(file, limitBytes);
+    public static Recorder in(Path file, long limitBytes, String fingerprint) throws IOException {
+        return new Recorder(file, limitBytes, fingerprint);
     }
 
     /** Writes the header. */
-    void begin(Recording recording) {
+    void begin(String version, Scenario scenario, LivePlan plan, ImmutableMap<String, Address> addresses) {
+        Recording recording = new Recording(Origin.of(new Build(version, fingerprint), scenario), plan, addresses);
         write(JsonPrinter.line(recording.json()));
     }
 
@@ -81,8 +90,14 @@ public final class Recorder implements StepSink, Closeable {
             bytes += line.length;
             hash.add(text);
         } catch (IOException e) {
+            hasFailed = true;
             stopped = Optional.of("the file could not be written: " + e.getMessage());
         }
+    }
+
+    /** Whether the recording is incomplete because the file could not be written. Reaching the limit is no failure. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** The result, as a sentence without a full stop. */

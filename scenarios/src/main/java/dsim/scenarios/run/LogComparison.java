@@ -3,6 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.scenarios.run.Replay.Difference;
+import dsim.scenarios.yaml.TextFile;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.BufferedReader;
@@ -10,18 +11,22 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a run with a recorded event log, up to the first difference. */
 final class LogComparison implements TraceSink {
 
     private final BufferedReader log;
+    private final BiPredicate<String, String> isSameEvent;
     private final Deque<String> before = new ArrayDeque<>();
+    private final Deque<String> recordedBefore = new ArrayDeque<>();
     private long same;
     private @Nullable Difference difference;
     private @Nullable IOException broken;
 
-    LogComparison(BufferedReader log) {
+    LogComparison(BufferedReader log, BiPredicate<String, String> isSameEvent) {
+        this.isSameEvent = isSameEvent;
         this.log = log;
     }
 
@@ -34,27 +39,36 @@ final class LogComparison implements TraceSink {
 
     private void compare(Optional<String> now) {
         Optional<String> recorded = next();
-        if (!recorded.equals(now)) {
-            difference = new Difference(same, same + 1, context(recorded), context(now));
+        boolean isSame = recorded.isPresent() && now.isPresent()
+                ? isSameEvent.test(recorded.get(), now.get())
+                : recorded.equals(now);
+        if (!isSame) {
+            difference = new Difference(same, same + 1, context(recordedBefore, recorded), context(before, now));
             return;
         }
         same++;
+        recorded.ifPresent(recordedBefore::add);
         now.ifPresent(before::add);
         if (before.size() > Replay.CONTEXT) {
+            recordedBefore.removeFirst();
             before.removeFirst();
         }
     }
 
     private Optional<String> next() {
         try {
-            return Optional.ofNullable(log.readLine());
+            String line = log.readLine();
+            while (line != null && line.isBlank()) {
+                line = log.readLine();
+            }
+            return Optional.ofNullable(line).map(TextFile::unmarked).map(String::strip);
         } catch (IOException e) {
             broken = e;
             return Optional.empty();
         }
     }
 
-    private ImmutableList<String> context(Optional<String> line) {
+    private static ImmutableList<String> context(Deque<String> before, Optional<String> line) {
         return ImmutableList.copyOf(Iterables.concat(before, ImmutableList.of(line.orElse("(no further event)"))));
     }
 

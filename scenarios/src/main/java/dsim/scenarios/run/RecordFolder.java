@@ -3,12 +3,15 @@ package dsim.scenarios.run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +32,8 @@ public final class RecordFolder {
     static final String HALF = ".half";
 
     private static final Pattern HALF_NAME = Pattern.compile(".*\\.([0-9]{1,18})" + Pattern.quote(HALF));
+
+    private static final AtomicLong HALVES = new AtomicLong();
 
     private final Path directory;
 
@@ -81,7 +86,7 @@ public final class RecordFolder {
     }
 
     private static String timeless(String record) {
-        return RunRecord.unsealed(record).replaceFirst("\"wallMillis\": [0-9]+", "");
+        return RunRecord.unsealed(RunRecord.asWritten(record)).replaceFirst("\"wallMillis\": [0-9]+", "");
     }
 
     /** The stored record; empty if there is no valid one. */
@@ -105,9 +110,10 @@ public final class RecordFolder {
         return EventFile.in(directory);
     }
 
-    /** The temporary name of a file, unique to this process. */
+    /** A temporary name of a file that no other thread or process uses. */
     static Path half(Path directory, String name) {
-        return directory.resolve(name + "." + ProcessHandle.current().pid() + HALF);
+        return directory.resolve(name + "." + HALVES.incrementAndGet() + "."
+                + ProcessHandle.current().pid() + HALF);
     }
 
     /** Deletes temporary files of killed processes. */
@@ -123,6 +129,35 @@ public final class RecordFolder {
                     Files.deleteIfExists(each);
                 }
             }
+        }
+    }
+
+    /**
+     * Writes the record unless the directory has one. Of several processes that try at once, exactly one succeeds.
+     *
+     * @return whether the record was written
+     */
+    public boolean writeIfAbsent(String record) throws IOException {
+        Files.createDirectories(directory);
+        removeAbandoned();
+        Path half = half(directory, RUN);
+        try {
+            Files.writeString(half, record, StandardCharsets.UTF_8);
+            publish(half, directory.resolve(RUN));
+            return true;
+        } catch (FileAlreadyExistsException e) {
+            return false;
+        } finally {
+            Files.deleteIfExists(half);
+        }
+    }
+
+    /** Unlike a move, a link fails if its name is taken. Where the file system has no links, an empty file takes the name. */
+    private static void publish(Path half, Path whole) throws IOException {
+        try {
+            Files.createLink(whole, half);
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            Files.move(half, Files.createFile(whole), StandardCopyOption.ATOMIC_MOVE);
         }
     }
 

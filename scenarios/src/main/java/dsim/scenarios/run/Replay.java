@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,8 +62,23 @@ public record Replay(
      */
     public static Replay of(RunRecord record, Scenario scenario, Optional<Path> log, TraceSink... listeners)
             throws IOException {
+        return of(record, scenario, log, String::equals, listeners);
+    }
+
+    /**
+     * As {@link #of(RunRecord, Scenario, Optional, TraceSink...)}, for a log that may word its events differently.
+     *
+     * @param isSameEvent compares a line of the log with a line of the replay
+     */
+    public static Replay of(
+            RunRecord record,
+            Scenario scenario,
+            Optional<Path> log,
+            BiPredicate<String, String> isSameEvent,
+            TraceSink... listeners)
+            throws IOException {
         try (BufferedReader lines = lines(log)) {
-            LogComparison comparison = new LogComparison(lines);
+            LogComparison comparison = new LogComparison(lines, isSameEvent);
             RunResult again = ScenarioRun.of(
                     scenario,
                     Stream.concat(Arrays.stream(listeners), log.stream().map(any -> comparison))

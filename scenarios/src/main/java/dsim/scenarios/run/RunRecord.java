@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.yaml.TextFile;
 import dsim.trace.Digest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,10 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     /** The last field: the SHA-256 of the file with this field empty. */
     private static final String SEAL = "sha256";
 
+    /** The fields that do not follow from the run. */
+    private static final ImmutableSet<String> INCIDENTAL =
+            ImmutableSet.of("format", "build", "revisions", "wallMillis", SEAL);
+
     private static final Pattern SEALED = Pattern.compile("(\n  \"" + SEAL + "\": \")[0-9a-f]*(\"\n}\n?)$");
 
     private static final HexFormat HEX = HexFormat.of();
@@ -60,8 +66,17 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
      * @param wallMillis the wall-clock duration of the run in milliseconds
      */
     public String text(RunResult result, long wallMillis) {
+        return text(result, wallMillis, ImmutableMap.of("dsim", plan.version()));
+    }
+
+    /**
+     * As {@link #text(RunResult, long)}, with more about the program than its version.
+     *
+     * @param origin the first fields: {@code dsim}, and any of {@code format}, {@code build} and {@code revisions}
+     */
+    public String text(RunResult result, long wallMillis, Map<String, Object> origin) {
         return sealed(JsonPrinter.print(ImmutableMap.<String, Object>builder()
-                .put("dsim", plan.version())
+                .putAll(origin)
                 .putAll(Maps.filterKeys(
                         JsonPrinter.object(
                                 new RunReport(result).wallMillis(wallMillis).document()),
@@ -86,14 +101,32 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     }
 
     /**
-     * Whether the hash of a record matches its text.
+     * Whether the hash of a record matches its text. Line ends, indentation and a byte order mark do not count.
      *
      * @param isHashed whether the version that wrote the record adds a hash
      */
     public static boolean isIntact(String text, boolean isHashed) {
-        return SEALED.matcher(text).find()
-                ? sealed(unsealed(text)).equals(text)
-                : !isHashed && !text.contains('"' + SEAL + '"');
+        if (!text.contains('"' + SEAL + '"')) {
+            return !isHashed;
+        }
+        try {
+            return hasRightSeal(asWritten(text)) || hasRightSeal(JsonPrinter.print(JsonReader.object(asWritten(text))));
+        } catch (BrokenRecordException e) {
+            return false;
+        }
+    }
+
+    private static boolean hasRightSeal(String text) {
+        return SEALED.matcher(text).find() && sealed(unsealed(text)).equals(text);
+    }
+
+    /** Undoes what Git and editors do to a text: a byte order mark, other line ends, and white space at the ends of lines. */
+    static String asWritten(String text) {
+        return TextFile.unmarked(text)
+                .strip()
+                .lines()
+                .map(String::stripTrailing)
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     private String states() {
@@ -108,7 +141,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
      * @throws BrokenRecordException if it is incomplete or inconsistent
      */
     public static RunRecord parse(String text) throws BrokenRecordException {
-        Map<?, ?> root = JsonReader.object(text);
+        Map<?, ?> root = JsonReader.object(TextFile.unmarked(text));
         String digest = JsonReader.text(root, "digest");
         if (!digest.matches("[0-9a-f]{32}")) {
             throw new BrokenRecordException("a digest must have 32 hexadecimal digits, not '" + digest + "'");
@@ -122,7 +155,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     }
 
     /**
-     * The first field in which two records differ, apart from the duration of the runs.
+     * The first field in which two records differ, apart from their builds and the duration of the runs.
      *
      * @throws BrokenRecordException if a record is invalid
      */
@@ -131,7 +164,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         Map<?, ?> others = JsonReader.object(other);
         return Stream.concat(fields.keySet().stream(), others.keySet().stream())
                 .map(Object::toString)
-                .filter(field -> !field.equals("wallMillis") && !field.equals(SEAL))
+                .filter(field -> !INCIDENTAL.contains(field))
                 .filter(field -> !Objects.equals(fields.get(field), others.get(field)))
                 .findFirst();
     }

@@ -5,6 +5,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import dsim.document.Value;
+import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The verdict, checks, faults and metrics of a record as single values, which compare across releases: a later release may add
@@ -27,11 +34,12 @@ public record Results(ImmutableMap<Key, Object> values) {
     public static final String VERDICT = "verdict";
 
     /** The part of a check that says whether it passed. */
-    public static final String HOLDS = "holds";
+    private static final String HOLDS = "holds";
 
     /** The part of a metric that is the metric itself. */
     public static final String VALUE = "value";
 
+    private static final int DECIMALS = 6;
     private static final ImmutableSet<String> SINGLE =
             ImmutableSet.of(VERDICT, "seed", "seedText", "events", "virtualNanos");
     private static final ImmutableSet<String> EXPLANATIONS = ImmutableSet.of("says", "effect");
@@ -43,6 +51,15 @@ public record Results(ImmutableMap<Key, Object> values) {
      * @param name of the check, fault or metric; that of the field if it has a single value
      */
     public record Key(String field, String name, String part) {
+
+        /** A field with a single value. */
+        public static Key of(String field) {
+            return new Key(field, field, VALUE);
+        }
+
+        public boolean isOutcomeOfCheck() {
+            return field.equals(CHECKS) && part.equals(HOLDS);
+        }
 
         /** Whether this is a result of that name, or a check on it. */
         boolean concerns(String result) {
@@ -58,12 +75,21 @@ public record Results(ImmutableMap<Key, Object> values) {
         }
     }
 
+    /** The results that the record of a run would have. */
+    public static Results of(RunResult run) {
+        try {
+            return of(JsonReader.object(JsonPrinter.print(new RunReport(run).document())));
+        } catch (BrokenRecordException e) {
+            throw new AssertionError("a report is not valid JSON", e);
+        }
+    }
+
     /** The results among the fields of a record. */
     public static Results of(Map<?, ?> record) {
         Map<Key, Object> values = new LinkedHashMap<>();
         record.forEach((field, value) -> {
             if (SINGLE.contains(field)) {
-                values.put(new Key(field.toString(), field.toString(), VALUE), value);
+                values.put(Key.of(field.toString()), value);
             }
         });
         putRows(values, record, CHECKS, "name");
@@ -102,6 +128,18 @@ public record Results(ImmutableMap<Key, Object> values) {
         return Objects.requireNonNullElse(values.get(key), Optional.empty());
     }
 
+    /** The value at a place, if it is a number. */
+    public OptionalDouble number(Key key) {
+        return get(key) instanceof BigDecimal number ? OptionalDouble.of(number.doubleValue()) : OptionalDouble.empty();
+    }
+
+    /** The value at a place, for a report. */
+    public Value shown(Key key) {
+        return get(key) instanceof BigDecimal number
+                ? Value.of(number.doubleValue(), number.doubleValue() % 1 == 0 ? 0 : DECIMALS)
+                : Value.of(get(key));
+    }
+
     /** The values of these results that a later run lacks, or has otherwise. */
     public ImmutableList<Key> changedIn(Results later) {
         return values.keySet().stream()
@@ -112,7 +150,7 @@ public record Results(ImmutableMap<Key, Object> values) {
     /** The changed values that no correction accounts for. A corrected check accounts for the verdict, too. */
     public ImmutableList<Key> unexplainedIn(Results later, List<Correction> corrections) {
         ImmutableList<Key> changed = changedIn(later);
-        boolean hasCheckChanged = changed.stream().anyMatch(key -> key.field().equals(CHECKS));
+        boolean hasCheckChanged = changed.stream().anyMatch(Key::isOutcomeOfCheck);
         return changed.stream()
                 .filter(key -> !(hasCheckChanged && key.field().equals(VERDICT)))
                 .filter(key -> corrections.stream().noneMatch(correction -> correction.explains(key)))

@@ -1,4 +1,8 @@
-/** What all stored files share: who wrote them, and how their results compare with a replay. Internal: not part of the API. */
+/**
+ * What all stored files share: who wrote them, and how their results compare with a replay.
+ *
+ * <p>Internal: may change in any release.
+ */
 @NullMarked
 package dsim.scenarios.stored;
 

@@ -2,10 +2,13 @@ package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
+import dsim.document.Numbers;
 import dsim.random.Seed;
-import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.stored.Build;
+import dsim.scenarios.stored.StoredJournal;
+import dsim.scenarios.yaml.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,12 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.zip.CRC32;
 
 /**
  * An append-only file of the finished runs of a sweep. A sweep that was interrupted resumes from it. Each line holds a checksum
@@ -29,11 +31,10 @@ import java.util.zip.CRC32;
  * one process can open the file at a time.
  *
  * <p>The key of a run is its seed and a hash of the resolved scenario. Runs of an edited scenario are therefore not reused. The
- * first line identifies the build of the program; another build starts a new journal.
+ * first line identifies the build of the program; another build leaves the file as it is.
  */
 public final class Journal implements Closeable {
 
-    private static final int SUM_DIGITS = 8;
     private static final int BYTES_MAX = 1 << 30;
 
     private final FileChannel file;
@@ -55,18 +56,34 @@ public final class Journal implements Closeable {
         }
     }
 
+    /** The file is not a journal of this build. The message completes a sentence that begins with its name. */
+    public static final class ForeignException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        private ForeignException(String message) {
+            super(message);
+        }
+    }
+
     /**
      * Opens a journal, or creates it.
      *
-     * @param code identifies the build of the program
-     * @param anew whether to discard existing runs
+     * @param build this program
+     * @param anew whether to discard existing runs of this build
+     * @throws ForeignException if the file has other content
      * @throws BusyException if the journal is already open, in this process or another
      * @throws IOException if it cannot be read or written
      */
-    public static Journal open(Path path, String code, boolean anew) throws IOException {
+    public static Journal open(Path path, Build build, boolean anew) throws IOException {
         Path folder = path.toAbsolutePath().getParent();
         if (folder != null) {
             Files.createDirectories(folder);
+        }
+        if (Files.isRegularFile(path) && !Files.isWritable(path)) {
+            try (FileChannel readOnly = FileChannel.open(path)) {
+                runsOf(build, text(readOnly)); // that of another build need not be writable
+            }
         }
         FileChannel file =
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -76,7 +93,7 @@ public final class Journal implements Closeable {
                 throw new BusyException(path);
             }
             Journal journal = new Journal(file, lock);
-            journal.begin(line(ImmutableMap.of("journal", "dsim sweep", "code", code)), anew);
+            journal.begin(build, anew);
             return journal;
         } catch (OverlappingFileLockException e) {
             file.close();
@@ -87,7 +104,7 @@ public final class Journal implements Closeable {
         }
     }
 
-    private void begin(String head, boolean anew) throws IOException {
+    private static String text(FileChannel file) throws IOException {
         if (file.size() > BYTES_MAX) {
             throw new IOException("it has more than 1 GiB: remove it to start again");
         }
@@ -95,29 +112,47 @@ public final class Journal implements Closeable {
         while (bytes.hasRemaining() && file.read(bytes) >= 0) {
             // until the end of the file
         }
-        String text = StandardCharsets.UTF_8.decode(bytes.flip()).toString();
-        if (anew || !text.startsWith(head)) {
+        return TextFile.decodeLenient(bytes.array());
+    }
+
+    private static List<Map<?, ?>> runsOf(Build build, String text) throws ForeignException {
+        if (StoredJournal.head(build).startsWith(text)) {
+            return List.of(); // new, or killed while it wrote the first line
+        }
+        try {
+            StoredJournal stored = StoredJournal.parse(text);
+            if (stored.origin().isLaterThan(build)) {
+                throw new ForeignException("was written by a later release (" + stored.origin() + ")");
+            } else if (!stored.origin().build().equals(build)) {
+                throw new ForeignException("has "
+                        + Numbers.counted(stored.runs().size(), "run") + " of another build (" + stored.origin() + ")");
+            }
+            return stored.runs();
+        } catch (BrokenRecordException e) {
+            throw new ForeignException("names no build (" + e.getMessage() + ")");
+        }
+    }
+
+    private void begin(Build build, boolean anew) throws IOException {
+        String text = text(file);
+        List<Map<?, ?>> runs = runsOf(build, text);
+        if (anew || runs.isEmpty()) {
             file.truncate(0);
-            append(head);
+            append(StoredJournal.head(build));
             return;
         }
-        text.lines().skip(1).forEach(this::recall);
+        runs.forEach(this::recall);
         file.position(file.size());
         if (!text.endsWith("\n")) {
             append("\n"); // the last line is incomplete
         }
     }
 
-    private void recall(String line) {
-        if (line.length() > SUM_DIGITS && line.startsWith(sum(line.substring(SUM_DIGITS + 1)))) {
-            try {
-                Map<?, ?> json = (Map<?, ?>) JsonReader.read(line.substring(SUM_DIGITS + 1));
-                if (json.get("run") instanceof String run) {
-                    kept.put(run, RunSummary.parse(json));
-                }
-            } catch (BrokenRecordException | ClassCastException e) {
-                // it will be run again
-            }
+    private void recall(Map<?, ?> run) {
+        try {
+            kept.put(JsonReader.text(run, "run"), RunSummary.parse(run));
+        } catch (BrokenRecordException e) {
+            // it will be run again
         }
     }
 
@@ -152,7 +187,7 @@ public final class Journal implements Closeable {
     void keep(String point, RunSummary note) throws IOException {
         String name = name(point, note.seed());
         kept.put(name, note);
-        append(line(ImmutableMap.<String, Object>builder()
+        append(StoredJournal.line(ImmutableMap.<String, Object>builder()
                 .put("run", name)
                 .putAll(note.json())
                 .buildOrThrow()));
@@ -169,17 +204,6 @@ public final class Journal implements Closeable {
                 .hashString(point.scenario().stop() + "\n" + point.definition(), StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, 32);
-    }
-
-    private static String line(Map<String, Object> json) {
-        String text = JsonPrinter.line(json);
-        return sum(text) + " " + text + "\n";
-    }
-
-    private static String sum(String text) {
-        CRC32 sum = new CRC32();
-        sum.update(text.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().toHexDigits((int) sum.getValue());
     }
 
     private void append(String text) throws IOException {

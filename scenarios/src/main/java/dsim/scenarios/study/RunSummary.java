@@ -91,7 +91,7 @@ public record RunSummary(
      *
      * @throws BrokenRecordException if the object is not a valid summary
      */
-    static RunSummary parse(Map<?, ?> json) throws BrokenRecordException {
+    public static RunSummary parse(Map<?, ?> json) throws BrokenRecordException {
         try {
             ImmutableList.Builder<Failure> failed = ImmutableList.builder();
             for (Object each : (List<?>) field(json, "failed")) {

@@ -33,7 +33,8 @@ public final class TextFile {
         return unmarked(valid.flip());
     }
 
-    private static String unmarked(CharBuffer text) {
+    /** A text without its byte order mark. */
+    public static String unmarked(CharSequence text) {
         String all = text.toString();
         return all.startsWith(BYTE_ORDER_MARK) ? all.substring(1) : all;
     }

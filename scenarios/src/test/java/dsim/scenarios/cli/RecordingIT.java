@@ -82,7 +82,7 @@ class RecordingIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "recording": 2              | "recording": 1              | unsupported format 1: this version reads format 2
+            "recording": 3              | "recording": 4              | it was written by a later release
             "node": "p1"                | "node": "p9"                | impossible step: unknown node 'p9'
             "input": "bytes"            | "input": "beats"            | unknown input 'beats'
             "run: bully                 | "run: bulli                 | line
@@ -127,6 +127,28 @@ class RecordingIT {
         assertTrue(said.out().contains("recording stopped: the file reached its limit of 4096 bytes"), said.out());
         assertTrue(Files.size(directory.resolve("short.rec")) <= 4096);
         assertEquals(ExitCode.OK, Shell.in(directory).run("replay", "short.rec").exitCode());
+    }
+
+    /** A limit on the size of files stands in for the full disk. */
+    @Test
+    void failsTheCommandIfTheDiskIsFull() throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "ulimit -f 2; exec \"$@\" live run few.yaml --record cut.rec",
+                        "sh",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertEquals(ExitCode.USAGE, process.waitFor(), said);
+        assertTrue(said.contains("the recording is incomplete: cut.rec"), said);
     }
 
     @Test

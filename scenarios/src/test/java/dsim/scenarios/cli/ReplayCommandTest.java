@@ -132,7 +132,7 @@ class ReplayCommandTest {
             "digest": "..       | "digest": "xc      | a digest must have 32 hexadecimal digits, not 'xc
             "marks"             | "Marks"            | the object 'marks' is missing
             run: bully          | run: buly          | line 17 of its definition is invalid: unknown algorithm 'buly'.
-            "seed": 42,         | "seed" 42,         | invalid JSON, in line 5:
+            "seed": 42,         | "seed" 42,         | invalid JSON, in line 11:
             """)
     void rejectsAChangedRecord(String before, String after, String why) throws IOException {
         change(before, after);
@@ -219,6 +219,7 @@ class ReplayCommandTest {
     }
 
     private void recordWithAnotherVersion() throws IOException {
+        change("\"format\": 3,", "");
         change("\"dsim\": \"[^\"]*\"", "\"dsim\": \"0.0.9\"");
         change(",\n  \"sha256\": \"[0-9a-f]*\"", "");
     }

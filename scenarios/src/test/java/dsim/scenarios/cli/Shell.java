@@ -1,5 +1,8 @@
 package dsim.scenarios.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
@@ -9,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /** Calls commands in this process, in a directory of their own, with a constant clock. */
 final class Shell {
@@ -23,27 +27,46 @@ final class Shell {
     private final Path directory;
     private final Ticker clock;
     private final ImmutableMap<String, String> environment;
+    private final Supplier<AlgorithmRegistry> algorithms;
 
-    private Shell(Path directory, Ticker clock, ImmutableMap<String, String> environment) {
+    private Shell(
+            Path directory,
+            Ticker clock,
+            ImmutableMap<String, String> environment,
+            Supplier<AlgorithmRegistry> algorithms) {
         this.directory = directory;
         this.clock = clock;
         this.environment = environment;
+        this.algorithms = algorithms;
     }
 
     static Shell in(Path directory) {
-        return new Shell(directory, STOPPED, ImmutableMap.of());
+        return new Shell(directory, STOPPED, ImmutableMap.of(), AlgorithmRegistry::ofClassPath);
     }
 
     Shell with(Ticker other) {
-        return new Shell(directory, other, environment);
+        return new Shell(directory, other, environment, algorithms);
     }
 
     Shell with(String variable, String value) {
-        return new Shell(directory, clock, ImmutableMap.of(variable, value));
+        return new Shell(directory, clock, ImmutableMap.of(variable, value), algorithms);
+    }
+
+    Shell with(AlgorithmRegistry other) {
+        return new Shell(directory, clock, environment, () -> other);
     }
 
     /** What a command said. */
     record Said(int exitCode, String out, String err) {
+
+        /** Asserts the exit code, and parts of the output in which any white space is one blank. */
+        void assertSays(int expectedCode, String... parts) {
+            String all = out + err;
+            assertEquals(expectedCode, exitCode, all);
+            for (String part : parts) {
+                assertTrue(all.replaceAll("\\s+", " ").contains(part), "'" + part + "' is missing in:\n" + all);
+            }
+        }
 
         /** The complaints, each in one line again. */
         String complaints() {
@@ -69,7 +92,6 @@ final class Shell {
     }
 
     private Console console(PrintWriter out, PrintWriter err) {
-        return new Console(
-                out, err, false, clock, directory, environment, Invocation.byName(), AlgorithmRegistry.ofClassPath());
+        return new Console(out, err, false, clock, directory, environment, Invocation.byName(), algorithms.get());
     }
 }

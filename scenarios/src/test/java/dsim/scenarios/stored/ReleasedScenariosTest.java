@@ -5,14 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -70,11 +68,9 @@ class ReleasedScenariosTest {
                 stored.get("digest"),
                 now.digest(),
                 name + " has other events: put new behaviour behind a parameter, or see " + CORRECTED);
-        Results results =
-                Results.of(JsonReader.object(JsonPrinter.print(JsonPrinter.object(new RunReport(now).document()))));
         assertEquals(
                 List.of(),
-                Results.of(stored).unexplainedIn(results, corrections),
+                Results.of(stored).unexplainedIn(Results.of(now), corrections),
                 name + " has other results, and no revision names them");
     }
 

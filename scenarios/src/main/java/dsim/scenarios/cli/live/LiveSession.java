@@ -119,6 +119,10 @@ final class LiveSession {
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
             int exitCode = print(with(recorder, report(result, wallMillis, diagram, interruption)));
+            if (recorder.filter(Recorder::hasFailed).isPresent()) {
+                return console.refuse(
+                        "the recording is incomplete: " + recorder.orElseThrow().says());
+            }
             return interruption.isWanted() ? ExitCode.INTERRUPTED : exitCode;
         } catch (EndpointException e) {
             console.report(String.valueOf(e.getMessage()));

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.option;
 
+import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.LogFile;
@@ -55,7 +56,10 @@ public final class LiveOptions {
         long limit = Given.value("--record-limit", ValueTypes.atLeast(ValueTypes.SIZE, "1KiB"), recordLimit);
         return record.map(file -> {
             try {
-                return Recorder.in(console.directory().resolve(file), limit);
+                return Recorder.in(
+                        console.directory().resolve(file),
+                        limit,
+                        CodeFingerprint.of(console.algorithms()).fingerprint());
             } catch (FileAlreadyExistsException e) {
                 throw new UsageException("the file '" + file + "' already exists: choose another name, or remove it");
             } catch (IOException e) {

@@ -1,14 +1,19 @@
 package dsim.scenarios.cli.option;
 
+import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Results;
+import dsim.scenarios.stored.StoredRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +70,9 @@ public final class RecordPlace {
         }
         try {
             if (folder.isFree()
-                    || folder.kept().filter(kept -> kept.plan().equals(plan)).isPresent()) {
+                    || folder.kept()
+                            .filter(kept -> isSameRun(console, kept.plan(), plan))
+                            .isPresent()) {
                 return folder;
             }
         } catch (IOException e) {
@@ -73,6 +80,17 @@ public final class RecordPlace {
         }
         throw new UsageException("'" + directory + "' already contains other files: choose another directory"
                 + " with --out, or remove it");
+    }
+
+    /** Whether plans are equal apart from their releases, and from the defaults that the earlier one did not have. */
+    private static boolean isSameRun(Console console, RunPlan kept, RunPlan plan) {
+        return kept.equals(plan)
+                || (kept.name().equals(plan.name())
+                        && kept.until().equals(plan.until())
+                        && new ScenarioReader(console.algorithms())
+                                .read(kept.name() + ".yaml", kept.definition())
+                                .definition()
+                                .equals(Optional.of(plan.definition())));
     }
 
     /** The longest existing prefix of a path. */
@@ -91,35 +109,68 @@ public final class RecordPlace {
 
     /** Writes the record. */
     public Kept keep(RunRecord run, RunResult result, long wallMillis, Optional<EventFile> events) {
-        String record = run.text(result, wallMillis);
+        String record = StoredRecord.print(CodeFingerprint.of(console.algorithms()), run, result, wallMillis);
         try {
-            RecordFolder folder = asked.isPresent()
-                    ? asked.get()
-                    : RecordFolder.forRun(
-                            console.directory().resolve(RUNS),
-                            result.scenario().name() + "-seed"
-                                    + result.scenario().seed(),
-                            record);
-            String directory = directory(folder);
-            boolean isAgain = folder.keeps(record);
-            if (!isAgain && folder.kept().isPresent()) {
-                return new Kept(
-                        "not saved: " + directory + " has a record of this run with another digest; compare them",
-                        Optional.of(directory),
-                        OptionalInt.of(ExitCode.DIVERGED));
+            if (asked.isEmpty()) {
+                return keepInRuns(
+                        result.scenario().name() + "-seed" + result.scenario().seed(), record);
             }
-            if (events.isPresent()) {
+            RecordFolder folder = asked.get();
+            boolean isNew = folder.writeIfAbsent(record);
+            Optional<Kept> refusal = isNew || folder.keeps(record) ? Optional.empty() : refusal(folder, run, result);
+            if (refusal.isEmpty() && events.isPresent()) {
                 events.get().keep();
             }
-            folder.write(record);
-            String file = directory + "/" + RecordFolder.RUN;
-            return new Kept(isAgain ? file + " (unchanged)" : file, Optional.of(directory), OptionalInt.empty());
+            return refusal.orElseGet(() -> kept(folder, isNew));
         } catch (IOException e) {
             return new Kept(
                     "not saved: " + IoErrors.of(e),
                     Optional.empty(),
                     asked.isPresent() ? OptionalInt.of(ExitCode.USAGE) : OptionalInt.empty());
         }
+    }
+
+    private Kept keepInRuns(String name, String record) throws IOException {
+        while (true) { // another run may take a free directory first
+            RecordFolder folder = RecordFolder.forRun(console.directory().resolve(RUNS), name, record);
+            boolean isNew = folder.writeIfAbsent(record);
+            if (isNew || folder.keeps(record)) {
+                return kept(folder, isNew);
+            }
+        }
+    }
+
+    /** Why the record that a directory already has cannot stand for a run; empty if it can. */
+    private Optional<Kept> refusal(RecordFolder folder, RunRecord run, RunResult result) throws IOException {
+        String has = "not saved: " + directory(folder) + " has a record of ";
+        Optional<RunRecord> kept = folder.kept().filter(each -> isSameRun(console, each.plan(), run.plan()));
+        if (kept.isEmpty()) {
+            return Optional.of(new Kept(has + "another run", Optional.empty(), OptionalInt.of(ExitCode.USAGE)));
+        }
+        boolean isSameDigest = kept.get().digest().equals(run.digest());
+        if (isSameDigest && hasResults(folder, result)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Kept(
+                has + "this run with " + (isSameDigest ? "other results" : "another digest") + "; compare them",
+                Optional.of(directory(folder)),
+                OptionalInt.of(ExitCode.DIVERGED)));
+    }
+
+    private static boolean hasResults(RecordFolder folder, RunResult result) throws IOException {
+        try {
+            StoredRecord stored =
+                    StoredRecord.parse(Files.readAllBytes(folder.directory().resolve(RecordFolder.RUN)));
+            return !stored.isModified()
+                    && stored.results().changedIn(Results.of(result)).isEmpty();
+        } catch (BrokenRecordException e) {
+            return false;
+        }
+    }
+
+    private Kept kept(RecordFolder folder, boolean isNew) {
+        String file = directory(folder) + "/" + RecordFolder.RUN;
+        return new Kept(isNew ? file : file + " (unchanged)", Optional.of(directory(folder)), OptionalInt.empty());
     }
 
     /** The directory as shown to the user: relative, unless it was given as absolute. */

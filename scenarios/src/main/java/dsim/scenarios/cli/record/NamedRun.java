@@ -7,13 +7,14 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceSink;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A run named on the command line: a scenario, the record of a run, or the recording of a live run.
@@ -22,9 +23,16 @@ import java.nio.file.Path;
  */
 public record NamedRun(String name, boolean isLive, Runner runner) {
 
+    /**
+     * An execution of the run.
+     *
+     * @param divergence the stored run, if the execution differs from it
+     */
+    public record Execution(RunResult result, Optional<Divergence> divergence) {}
+
     /** Executes a run. */
     interface Runner {
-        RunResult run(TraceSink... sinks) throws BrokenRecordException, IOException;
+        Execution run(TraceSink... sinks) throws BrokenRecordException, IOException;
     }
 
     /**
@@ -37,7 +45,7 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
     public static NamedRun of(Console console, ScenarioSource source, String name, Overrides overrides) {
         Path file = RecordedRun.file(console, Path.of(name));
         boolean isLive = RecordingReplay.isRecording(file);
-        if (!isLive && !name.endsWith(".json") && !Files.isRegularFile(file.resolveSibling("run.json"))) {
+        if (!isLive && !name.endsWith(".json") && !(file.endsWith(RecordFolder.RUN) && Files.isRegularFile(file))) {
             return ofScenario(source, name, overrides);
         } else if (!overrides.set().isEmpty() || overrides.seed().isPresent()) {
             throw new UsageException("'" + name + "' is a record: its seed and values cannot be changed");
@@ -47,25 +55,29 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
 
     private static NamedRun ofScenario(ScenarioSource source, String name, Overrides overrides) {
         Scenario scenario = source.valid(name, overrides).orThrow();
-        return new NamedRun(name, false, sinks -> ScenarioRun.of(scenario, sinks));
+        return new NamedRun(name, false, sinks -> new Execution(ScenarioRun.of(scenario, sinks), Optional.empty()));
     }
 
     private static Runner ofRecord(Console console, String name) {
         return sinks -> {
             RecordedRun recorded = RecordedRun.read(console, Path.of(name));
             RunResult again = ScenarioRun.of(recorded.scenario(), sinks);
-            if (!again.digest().equals(recorded.record().digest())) {
+            if (again.digest().equals(recorded.record().digest())) {
+                return new Execution(again, Optional.empty());
+            } else if (recorded.stored().isModified()) {
                 throw new BrokenRecordException("its replay differs: see 'replay " + name + "'");
             }
-            return again;
+            return new Execution(again, Optional.of(recorded.beside(again)));
         };
     }
 
-    private static RunResult replay(Console console, Path file, TraceSink... sinks)
+    private static Execution replay(Console console, Path file, TraceSink... sinks)
             throws BrokenRecordException, IOException {
-        try (BufferedReader text = Files.newBufferedReader(file)) {
-            return LiveReplayRun.of(text, console.algorithms(), sinks).result().run();
+        LiveReplayRun replay = RecordingReplay.run(console, file, sinks);
+        if (replay.isModified()) {
+            throw new BrokenRecordException("the record was modified, and the run differs from it");
         }
+        return new Execution(replay.result().run(), RecordingReplay.divergence(replay));
     }
 
     /**
@@ -73,7 +85,7 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
      *
      * @throws UsageException if its record is invalid
      */
-    public RunResult run(TraceSink... sinks) throws IOException {
+    public Execution run(TraceSink... sinks) throws IOException {
         try {
             return runner.run(sinks);
         } catch (BrokenRecordException e) {

@@ -1,6 +1,8 @@
 package dsim.scenarios.cli.record;
 
+import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.BuildVersion;
+import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
@@ -9,11 +11,16 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RecordFolder;
-import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Build;
+import dsim.scenarios.stored.Correction;
+import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.StoredRecord;
 import dsim.scenarios.yaml.Diagnostic;
+import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -23,35 +30,54 @@ import java.util.Optional;
 /**
  * The record of a simulated run.
  *
- * @param text the content of the record file
- * @param scenario the scenario that the record defines
+ * @param reading the definition of the record, compiled with the current defaults
  * @param log the event log in the same directory, if it exists
+ * @param isOfThisBuild whether the record names the running program as its origin
  */
-public record RecordedRun(String text, RunRecord record, Scenario scenario, Optional<Path> log) {
+public record RecordedRun(
+        StoredRecord stored, RunRecord record, ParseResult reading, Optional<Path> log, boolean isOfThisBuild) {
 
-    /** The file of a record or recording, given by its path or that of its directory. */
+    /** Enough to tell the kinds of stored files apart. */
+    private static final int BEGINNING_BYTES = 64;
+
+    /** The file of a record or recording, given by its path, or that of its directory or event log. */
     public static Path file(Console console, Path given) {
         Path place = console.directory().resolve(given);
+        if (place.endsWith(RecordFolder.EVENTS)
+                && !RecordingReplay.isRecording(place)
+                && !JournalReport.isJournal(place)) {
+            return place.resolveSibling(RecordFolder.RUN);
+        }
         return Files.isDirectory(place) ? place.resolve(RecordFolder.RUN) : place;
+    }
+
+    /** The first characters of a file; none of a pipe, since it can be read only once. */
+    static String beginning(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return "";
+        }
+        try (InputStream content = Files.newInputStream(file)) {
+            return TextFile.decodeLenient(content.readNBytes(BEGINNING_BYTES)).stripLeading();
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /**
      * Reads a record.
      *
      * @throws UsageException if the record does not exist
-     * @throws BrokenRecordException if it is invalid
+     * @throws BrokenRecordException if it is invalid, or of a later release
      */
     public static RecordedRun read(Console console, Path given) throws BrokenRecordException {
-        Path file = file(console, given);
-        String text = text(file, given);
-        RunRecord record = RunRecord.parse(text);
-        return new RecordedRun(
-                text, record, scenario(console, record.plan()), new RecordFolder(file.resolveSibling("")).events());
+        return compile(console, given, open(console, given));
     }
 
-    private static String text(Path file, Path given) {
+    /** The first half of {@link #read}, which tells who wrote the record. */
+    static StoredRecord open(Console console, Path given) throws BrokenRecordException {
+        Path file = file(console, given);
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return StoredRecord.parse(Files.readAllBytes(file));
         } catch (NoSuchFileException | NotDirectoryException e) {
             throw new UsageException(
                     file.endsWith(given)
@@ -62,24 +88,49 @@ public record RecordedRun(String text, RunRecord record, Scenario scenario, Opti
         }
     }
 
-    private static Scenario scenario(Console console, RunPlan plan) throws BrokenRecordException {
-        ParseResult reading = new ScenarioReader(console.algorithms()).read(plan.name() + ".yaml", plan.definition());
+    /** The second half of {@link #read}. */
+    static RecordedRun compile(Console console, Path given, StoredRecord stored) throws BrokenRecordException {
+        Build build = CodeFingerprint.of(console.algorithms());
+        stored.origin().requireReadableBy(build);
+        RunRecord record = RunRecord.parse(stored.text());
+        ParseResult reading = new ScenarioReader(console.algorithms())
+                .read(
+                        record.plan().name() + ".yaml",
+                        stored.origin().definition(record.plan().definition()));
         if (reading.scenario().isEmpty()) {
             Diagnostic first = reading.problems().get(0);
             throw new BrokenRecordException("line " + first.place().line() + " of its definition is invalid"
-                    + (isOwn(plan) ? "" : ", by " + versions(plan.version())) + ": " + first.sentence());
+                    + (stored.origin().build().equals(build) ? "" : " (recorded by " + stored.origin() + ")") + ": "
+                    + first.sentence());
         }
-        return plan.until().map(reading.orThrow()::until).orElseGet(reading::orThrow);
+        boolean isOfThisBuild = stored.origin().equals(Origin.of(build, reading.orThrow()));
+        return new RecordedRun(
+                stored,
+                record,
+                reading,
+                new RecordFolder(file(console, given).resolveSibling("")).events(),
+                isOfThisBuild);
     }
 
-    /** Whether this version of the program made the record. */
-    public static boolean isOwn(RunPlan plan) {
-        return plan.version().equals(BuildVersion.number());
+    /** The scenario that the record defines. */
+    public Scenario scenario() {
+        return record.plan().until().map(reading.orThrow()::until).orElseGet(reading::orThrow);
     }
 
-    /** The current version and, if different, the version that wrote the record. */
-    public static String versions(String recorded) {
+    /** The corrections since the record was written. */
+    ImmutableList<Correction> corrections() {
+        return stored.origin().corrections(scenario());
+    }
+
+    /** This record beside a run that differs from it. */
+    Divergence beside(RunResult again) {
+        return new Divergence(stored.origin(), record.digest(), Optional.of(stored.results()), again);
+    }
+
+    /** The current version and, if different, the version that wrote a file. */
+    public static String versions(Origin recorded) {
         String own = BuildVersion.number();
-        return "dsim " + own + (own.equals(recorded) ? "" : " (recorded by dsim " + recorded + ")");
+        String other = recorded.build().release();
+        return "dsim " + own + (own.equals(other) ? "" : " (recorded by dsim " + other + ")");
     }
 }

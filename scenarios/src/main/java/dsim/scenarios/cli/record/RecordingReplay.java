@@ -3,6 +3,7 @@ package dsim.scenarios.cli.record;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
+import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -13,14 +14,17 @@ import dsim.scenarios.live.Recording;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.stored.Correction;
 import dsim.trace.TraceSink;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Replays a recorded live run and prints the result. */
 public final class RecordingReplay {
@@ -40,30 +44,41 @@ public final class RecordingReplay {
 
     /** Whether a file is the recording of a live run. Pipes are not, since they can be read only once. */
     public static boolean isRecording(Path file) {
-        if (!Files.isRegularFile(file)) {
-            return false;
+        return RecordedRun.beginning(file).startsWith(Recording.BEGINNING);
+    }
+
+    /** Invalid UTF-8 is replaced: a recording may be truncated inside a character. */
+    static LiveReplayRun run(Console console, Path file, TraceSink... listeners)
+            throws BrokenRecordException, IOException {
+        try (Reader text = new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
+            return LiveReplayRun.of(text, console.algorithms(), CodeFingerprint.of(console.algorithms()), listeners);
         }
-        try (BufferedReader text = Files.newBufferedReader(file)) {
-            char[] beginning = new char[Recording.BEGINNING.length()];
-            int read = text.read(beginning);
-            return read == beginning.length && Recording.BEGINNING.equals(String.valueOf(beginning));
-        } catch (IOException e) {
-            return false;
-        }
+    }
+
+    /** The recorded run, if the replay differs from it. */
+    static Optional<Divergence> divergence(LiveReplayRun replay) {
+        return replay.isIdentical()
+                ? Optional.empty()
+                : Optional.of(new Divergence(
+                        replay.recording().origin(),
+                        replay.digest().orElse(""),
+                        Optional.empty(),
+                        replay.result().run()));
     }
 
     /** Replays the recording. Returns the exit code. */
     public int replay(Path file) throws BrokenRecordException, IOException {
-        try (BufferedReader text = Files.newBufferedReader(file);
-                Interruption interruption = new Interruption(console)) {
+        try (Interruption interruption = new Interruption(console)) {
             long begun = console.clock().read();
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram : event -> {};
-            LiveReplayRun replay = LiveReplayRun.of(text, console.algorithms(), drawn, interruption);
+            LiveReplayRun replay = run(console, file, drawn, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
-            if (replay.difference().isPresent()) {
-                Document report = ReplayReport.of(replay, replay.difference().get());
+            Optional<Divergence> divergence = divergence(replay);
+            if (divergence.isPresent()) {
+                Document report = ReplayReport.of(replay, divergence.get());
                 files.print(console, report);
+                files.write(report);
                 return ExitCode.DIVERGED;
             }
             RunReport report = new RunReport(replay.result().run())
@@ -74,7 +89,18 @@ public final class RecordingReplay {
                     "replay",
                     "identical: " + Numbers.grouped(replay.steps())
                             + " steps with their recorded effects, by "
-                            + RecordedRun.versions(replay.recording().version())));
+                            + RecordedRun.versions(replay.recording().origin())));
+            String corrections = replay
+                    .recording()
+                    .origin()
+                    .corrections(replay.result().run().scenario())
+                    .stream()
+                    .filter(correction -> !correction.revision().changesEvents())
+                    .map(Correction::toString)
+                    .collect(Collectors.joining("; "));
+            if (!corrections.isEmpty()) {
+                report.fact(Facts.fact("corrected", corrections));
+            }
             files.print(console, report.document());
             if (files.hasPage()) {
                 report.diagram(Optional.of(diagram.diagram(replay.result().run())));
@@ -84,8 +110,6 @@ public final class RecordingReplay {
         } catch (RunStoppedException e) {
             console.report("interrupted: the replay is incomplete");
             return ExitCode.INTERRUPTED;
-        } catch (CharacterCodingException e) {
-            throw new BrokenRecordException("it is not a text file");
         }
     }
 }

@@ -1,12 +1,15 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Listing;
 import dsim.document.Numbers;
+import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
+import dsim.document.Table;
 import dsim.document.Value;
 import dsim.live.Step;
 import dsim.scenarios.live.LiveReplayRun;
@@ -24,28 +27,45 @@ public final class ReplayReport {
     private ReplayReport() {}
 
     /** The report for a simulated run. */
-    public static Document of(Replay replay, Replay.Difference difference) {
+    public static Document of(Verification verification) {
+        Replay replay = verification.replay();
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        sections.add(Facts.of(
+                "",
+                "",
+                Facts.fact(
+                        "recorded", run(replay.record().marks(), replay.record().digest())),
+                Facts.fact("now", run(replay.again().marks(), replay.again().digest())),
+                Facts.fact(
+                        "by", RecordedRun.versions(verification.run().stored().origin()))));
+        sections.addAll(verification.run().beside(replay.again()).sections());
+        sections.add(new Paragraphs("corrected", "Corrected results", verification.correctedResults()));
+        String name = replay.record().plan().name();
+        if (replay.difference().isPresent()
+                && verification.run().log().isPresent()
+                && replay.logDifference().isEmpty()) {
+            return document(
+                    name,
+                    "all " + Numbers.grouped(replay.again().events())
+                            + " events of the log recur at their times and nodes, but the digest differs",
+                    sections.build());
+        }
+        replay.difference()
+                .or(replay::logDifference)
+                .ifPresent(difference -> sections.add(
+                        new Listing("recordedEvents", "Recorded events", difference.recorded()),
+                        new Listing("eventsNow", "Events now", difference.again())));
         return document(
-                replay.record().plan().name(),
-                first(difference),
-                Facts.of(
-                        "",
-                        "",
-                        Facts.fact(
-                                "recorded",
-                                run(replay.record().marks(), replay.record().digest())),
-                        Facts.fact(
-                                "now",
-                                run(replay.again().marks(), replay.again().digest())),
-                        Facts.fact(
-                                "by",
-                                RecordedRun.versions(replay.record().plan().version()))),
-                new Listing("recordedEvents", "Recorded events", difference.recorded()),
-                new Listing("eventsNow", "Events now", difference.again()));
+                name,
+                replay.difference()
+                        .map(ReplayReport::first)
+                        .or(verification::difference)
+                        .orElseThrow(),
+                sections.build());
     }
 
-    private static Document document(String name, String summary, Section... sections) {
-        return Document.of(name + ": the replay differs from the record", Status.DIVERGED, summary, List.of(sections));
+    private static Document document(String name, String summary, List<Section> sections) {
+        return Document.of(name + ": the replay differs from the record", Status.DIVERGED, summary, sections);
     }
 
     private static Value run(Digest.Checkpoints marks, String digest) {
@@ -63,19 +83,60 @@ public final class ReplayReport {
                 + "; a record with an event log (run --log json --out DIR) names it";
     }
 
-    static Document of(LiveReplayRun replay, LiveReplayRun.Difference difference) {
-        Step recorded = difference.recorded();
+    /** The report for a live run. */
+    static Document of(LiveReplayRun replay, Divergence divergence) {
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        sections.add(Facts.of(
+                "",
+                "",
+                Facts.fact(
+                        "recorded",
+                        Numbers.counted(replay.steps(), "step") + " in "
+                                + RunReport.time(divergence.again().virtualNanos()) + ", "
+                                + replay.brokenOff().orElse("digest " + divergence.digest())),
+                Facts.fact(
+                        "now",
+                        Numbers.counted(replay.steps() - replay.skipped(), "step")
+                                + (replay.skipped() == 0 ? "" : " (the others no longer fit the run)") + ", digest "
+                                + divergence.again().digest()),
+                Facts.fact("by", RecordedRun.versions(divergence.origin()))));
+        if (replay.isModified()) {
+            sections.add(Facts.of("", "", Facts.fact("why", "the record was modified")));
+        } else {
+            sections.addAll(divergence.sections()).add(effects(replay));
+        }
+        replay.difference().ifPresent(difference -> sections.addAll(step(difference)));
         return document(
                 "LIVE REPLAY " + replay.recording().plan().name(),
-                "the first different step is step " + Numbers.grouped(difference.number()),
+                replay.difference()
+                        .map(difference -> "the first different step is step " + Numbers.grouped(difference.number()))
+                        .orElse("all steps are the same, but not the digest"),
+                sections.build());
+    }
+
+    private static Table effects(LiveReplayRun replay) {
+        return Table.of(
+                        "effects",
+                        "Effects of all steps",
+                        Sets.union(
+                                replay.recordedEffects().elementSet(),
+                                replay.effects().elementSet()))
+                .words("name", "effect", kind -> kind)
+                .numbers("recorded", "recorded", replay.recordedEffects()::count)
+                .numbers("now", "now", replay.effects()::count)
+                .build();
+    }
+
+    private static ImmutableList<Section> step(LiveReplayRun.Difference difference) {
+        Step recorded = difference.recorded();
+        return ImmutableList.of(
                 Facts.of(
                         "",
                         "",
                         Facts.fact(
                                 "step",
                                 recorded.node() + " at " + RunReport.time(recorded.atNanos()) + ": "
-                                        + recorded.input()),
-                        Facts.fact("by", RecordedRun.versions(replay.recording().version()))),
+                                        + recorded.input())),
                 new Listing(
                         "recordedEffects",
                         "Recorded effects",

@@ -1,24 +1,37 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Status;
 import dsim.document.Table;
+import dsim.scenarios.cli.console.BuildVersion;
+import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.Replay;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.Results;
+import dsim.scenarios.stored.StoredRecord;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Verifies submitted records against an assigned scenario. Only the seed may differ. */
 public final class Submissions {
@@ -36,15 +49,28 @@ public final class Submissions {
         this.source = new ScenarioSource(console);
     }
 
-    /** Thrown if a record is rejected. The message is a clause with the reason. */
-    private static final class RejectedException extends Exception {
+    /**
+     * The result for one record.
+     *
+     * @param status passed if accepted, failed if rejected, and inconclusive if this version cannot tell
+     * @param reason a clause; empty if the record is accepted
+     */
+    private record Finding(Status status, String reason) {
 
-        private static final long serialVersionUID = 1;
+        static final Finding ACCEPTED = new Finding(Status.PASS, "");
+        static final Finding MODIFIED = rejected("the record was modified");
 
-        RejectedException(String reason) {
-            super(reason);
+        static Finding rejected(String reason) {
+            return new Finding(Status.FAIL, reason);
+        }
+
+        static Finding unverifiable(Origin origin, String why) {
+            return new Finding(
+                    Status.INCONCLUSIVE, "not verifiable by this version: " + why + "; verify it with " + origin);
         }
     }
+
+    private record Row(Path record, String seed, Finding finding) {}
 
     /** Replays all records and reports one row for each. */
     public Document report(List<Path> records) throws IOException {
@@ -54,78 +80,124 @@ public final class Submissions {
                     "'" + expected + "' is invalid",
                     reading.problemReport().lines().collect(ImmutableList.toImmutableList()));
         }
-        Table.Builder table = Table.titled(
-                "records",
-                "Records",
-                Column.words("record", "record"),
-                Column.words("seed", "seed"),
-                Column.words("isAccepted", "result"),
-                Column.below("reason", "reason"));
-        int accepted = 0;
+        List<Row> rows = new ArrayList<>();
         for (Path record : records) {
-            String seed = "";
-            String reason = "";
-            try {
-                RecordedRun run = RecordedRun.read(console, record);
-                seed = line(run.record().plan().definition(), SEED).replace("\"", "");
-                check(run, reading.orThrow().name(), seed);
-                accepted++;
-            } catch (RejectedException | BrokenRecordException | UsageException e) {
-                reason = String.valueOf(e.getMessage());
-            }
-            table.row(record.toString(), seed, reason.isEmpty(), reason);
+            rows.add(row(record, reading.orThrow().name()));
         }
-        Table all = table.build();
+        Multiset<Status> counts = ImmutableMultiset.copyOf(
+                Lists.transform(rows, row -> row.finding().status()));
+        int unverifiable = counts.count(Status.INCONCLUSIVE);
         return new Document(
                 "Records of " + reading.orThrow().name(),
-                accepted == records.size() ? Status.PASS : Status.FAIL,
-                accepted + " of " + records.size() + " records accepted",
-                ImmutableList.of(all),
-                Optional.of(all),
+                Stream.of(Status.FAIL, Status.INCONCLUSIVE)
+                        .filter(counts::contains)
+                        .findFirst()
+                        .orElse(Status.PASS),
+                counts.count(Status.PASS) + " of " + rows.size() + " records accepted"
+                        + (unverifiable == 0 ? "" : ", " + unverifiable + " not verifiable by this version"),
+                ImmutableList.of(
+                        table("", rows, status -> status == Status.INCONCLUSIVE ? "open" : status == Status.PASS)),
+                Optional.of(table("records", rows, status -> status == Status.PASS)),
                 ImmutableList.of());
+    }
+
+    private static Table table(String key, List<Row> rows, Function<Status, Object> result) {
+        return Table.of(key, "Records", rows)
+                .words("record", "record", Row::record)
+                .words("seed", "seed", Row::seed)
+                .words("isAccepted", "result", row -> result.apply(row.finding().status()))
+                .with(Column.below("reason", "reason"), row -> row.finding().reason())
+                .build();
     }
 
     private ParseResult read(Optional<String> seed) {
         return source.read(expected, new Overrides(ImmutableList.of(), seed, console.environment()));
     }
 
-    private void check(RecordedRun run, String name, String seed)
-            throws RejectedException, BrokenRecordException, IOException {
-        RunPlan plan = run.record().plan();
-        if (!plan.name().equals(name)) {
-            throw new RejectedException("a record of " + plan.name());
-        } else if (plan.until().isPresent()) {
-            throw new RejectedException("stopped early with --until");
-        }
-        compare(plan.definition(), read(Optional.of(seed)).definition().orElseThrow());
-        Replay replay = Replay.of(run.record(), run.scenario(), run.log());
-        if (!RunRecord.isIntact(run.text(), RecordedRun.isOwn(plan))) {
-            throw new RejectedException("the record was modified");
-        } else if (replay.difference().isPresent()) {
-            throw new RejectedException(
-                    "the run differs after event " + replay.difference().get().after());
-        } else if (replay.changedField(run.text()).isPresent()) {
-            throw new RejectedException("the record was modified");
-        } else if (replay.again().outcome() != Status.PASS) {
-            throw new RejectedException(replay.again().verdicts().stream()
-                    .filter(verdict -> !verdict.holds())
-                    .map(verdict -> verdict.name() + " failed")
-                    .collect(Collectors.joining(
-                            ", ", "", replay.again().outcome() == Status.VACUOUS ? "a fault had no effect" : "")));
+    private Row row(Path record, String name) throws IOException {
+        String seed = "";
+        try {
+            StoredRecord stored = RecordedRun.open(console, record);
+            seed = line(String.valueOf(stored.fields().get("definition")), SEED).replace("\"", "");
+            return new Row(record, seed, check(record, stored, name, seed));
+        } catch (BrokenRecordException | UsageException e) {
+            return new Row(record, seed, Finding.rejected(String.valueOf(e.getMessage())));
         }
     }
 
-    /** Compares the scenarios line by line. */
-    private static void compare(String recorded, String wanted) throws RejectedException {
-        List<String> lines = recorded.lines().toList();
-        List<String> others = wanted.lines().toList();
-        for (int i = 0; i < Math.max(lines.size(), others.size()); i++) {
-            String line = i < lines.size() ? lines.get(i).strip() : "";
-            String other = i < others.size() ? others.get(i).strip() : "";
-            if (!line.equals(other)) {
-                throw new RejectedException("another scenario: '" + line + "' instead of '" + other + "'");
+    private Finding check(Path record, StoredRecord stored, String name, String seed)
+            throws BrokenRecordException, IOException {
+        if (stored.origin().isLaterThan(CodeFingerprint.of(console.algorithms()))) {
+            return Finding.unverifiable(stored.origin(), "it was written by a later release");
+        } else if (stored.isModified()) {
+            return Finding.MODIFIED;
+        }
+        RunPlan plan = RunRecord.parse(stored.text()).plan();
+        if (!plan.name().equals(name)) {
+            return Finding.rejected("a record of " + plan.name());
+        } else if (plan.until().isPresent()) {
+            return Finding.rejected("stopped early with --until");
+        } else if (!stored.isHashed()) {
+            return Finding.unverifiable(stored.origin(), "it has the form of an earlier release, without a hash");
+        }
+        RecordedRun run = RecordedRun.compile(console, record, stored);
+        Optional<String> other = otherScenario(run, seed);
+        return other.isPresent() ? Finding.rejected(other.get()) : judge(Verification.of(run));
+    }
+
+    /** Only a replay that has the recorded events and passes is accepted, whatever origin the record states. */
+    private static Finding judge(Verification verification) throws BrokenRecordException {
+        RecordedRun run = verification.run();
+        RunResult again = verification.replay().again();
+        Optional<String> difference = verification.difference();
+        if (verification.modification().isPresent()) {
+            return Finding.MODIFIED;
+        } else if (difference.isPresent()) {
+            return run.isOfThisBuild()
+                    ? Finding.rejected(difference.get())
+                    : Finding.unverifiable(
+                            run.stored().origin(),
+                            difference.get() + "; " + run.beside(again).why());
+        } else if (again.outcome() == Status.PASS) {
+            return Finding.ACCEPTED;
+        } else if (Status.PASS.toString().equals(run.stored().fields().get(Results.VERDICT))) {
+            return Finding.unverifiable(
+                    run.stored().origin(), "corrected since: " + String.join("; ", verification.correctedResults()));
+        }
+        return Finding.rejected(again.verdicts().stream()
+                .filter(verdict -> !verdict.holds())
+                .map(verdict -> verdict.name() + " failed")
+                .collect(Collectors.joining(
+                        ", ", "", again.outcome() == Status.VACUOUS ? "a fault had no effect" : "")));
+    }
+
+    /** The first line in which the recorded scenario is not the assigned one. Releases may word a shipped one differently. */
+    private Optional<String> otherScenario(RecordedRun run, String seed) {
+        boolean isOtherEdition = console.algorithms().scenarios().has(expected)
+                && !run.record().plan().version().equals(BuildVersion.number());
+        List<String> lines = lines(run.reading(), !isOtherEdition);
+        List<String> wanted = lines(read(Optional.of(seed)), !isOtherEdition);
+        for (int i = 0; i < Math.max(lines.size(), wanted.size()); i++) {
+            String line = Iterables.get(lines, i, "");
+            String other = Iterables.get(wanted, i, "");
+            if (!Objects.equals(line, other)) {
+                return Optional.of("another scenario: '" + line + "' instead of '" + other + "'"
+                        + (isOtherEdition
+                                ? "; compare the one shipped with "
+                                        + run.stored().origin()
+                                : ""));
             }
         }
+        return Optional.empty();
+    }
+
+    private static List<String> lines(ParseResult scenario, boolean withProse) {
+        return scenario.definition()
+                .orElse("")
+                .lines()
+                .filter(line -> withProse || !(line.startsWith("question: ") || line.startsWith("expected: ")))
+                .map(String::strip)
+                .toList();
     }
 
     private static String line(String definition, String key) {

@@ -1,0 +1,67 @@
+package dsim.scenarios.cli.record;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
+import dsim.document.Facts;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.Results;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A stored run that this build does not repeat.
+ *
+ * @param digest the stored digest; empty for a truncated recording
+ * @param stored the stored results; a recording has none
+ * @param again the run of this build
+ */
+public record Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again) {
+
+    /** Why the runs differ, as far as that is known. */
+    public String why() {
+        ImmutableList<String> causes = origin.causes(again.scenario());
+        boolean differsInResultsOnly = stored.isPresent() && digest.equals(again.digest());
+        return causes.isEmpty() || differsInResultsOnly
+                ? "no declared correction accounts for the difference"
+                : String.join("; ", causes);
+    }
+
+    /** A warning for commands that show the events of {@link #again} in place of the stored ones. */
+    public String warning(String name) {
+        return "'" + name + "' cannot be repeated bit for bit (" + why() + "): its events are those of a new run;"
+                + " the stored run is reproduced by " + origin;
+    }
+
+    /** The reason, and verdict, checks, faults and metrics side by side. */
+    ImmutableList<Section> sections() {
+        Results now = Results.of(again);
+        return ImmutableList.of(
+                Facts.of("", "", Facts.fact("why", why()), new Facts.Fact("reproducedBy", "reproduced by", origin)),
+                table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
+                table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
+                table(now, "comparedFaults", "Faults", key -> key.field().equals(Results.FAULTS)),
+                table(now, "comparedMetrics", "Metrics", key -> key.field().equals(Results.METRICS)));
+    }
+
+    private Table table(Results now, String name, String title, Predicate<Results.Key> isShown) {
+        Results before = stored.orElseGet(() -> new Results(ImmutableMap.of()));
+        List<Results.Key> keys = Sets.union(
+                        before.values().keySet(), now.values().keySet())
+                .stream()
+                .filter(isShown)
+                .sorted(Comparator.comparing(Results.Key::name)
+                        .thenComparing(key -> !key.part().equals(Results.VALUE)))
+                .toList();
+        return Table.of(name, keys.isEmpty() ? "" : title, keys)
+                .words("name", "name", key -> key)
+                .numbers("recorded", stored.isPresent() ? "recorded" : "", before::shown)
+                .numbers("now", "now", now::shown)
+                .build();
+    }
+}

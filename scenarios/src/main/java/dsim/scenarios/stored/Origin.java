@@ -1,0 +1,143 @@
+package dsim.scenarios.stored;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.stored.migration.DefinitionMigration;
+import dsim.scenarios.stored.migration.EarlierRelease;
+import dsim.scenarios.stored.migration.LogMigration;
+import dsim.scenarios.stored.migration.StepMigration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Who wrote a file, as the file states it.
+ *
+ * @param format the version of the format that it was written in
+ * @param revisions see {@link Correction#revisions}
+ */
+public record Origin(long format, Build build, ImmutableMap<String, Integer> revisions) {
+
+    /** The version of the format in which records, recordings and journals are written. */
+    private static final int FORMAT = 3;
+
+    /** The first format in which a record or recording without a hash is invalid. */
+    private static final int FORMAT_ALWAYS_HASHED = 3;
+
+    /** The origin of a new file about a run. */
+    public static Origin of(Build build, Scenario scenario) {
+        return new Origin(FORMAT, build, Correction.revisions(scenario));
+    }
+
+    /** The origin of a new file that only the same build continues. */
+    public static Origin of(Build build) {
+        return new Origin(FORMAT, build, ImmutableMap.of());
+    }
+
+    /**
+     * The fields with which a file begins.
+     *
+     * @param formatField the name of the first one, which has the version of the format
+     */
+    public ImmutableMap<String, Object> json(String formatField) {
+        return ImmutableMap.of(
+                formatField, format, "dsim", build.release(), "build", build.fingerprint(), "revisions", revisions);
+    }
+
+    /**
+     * Parses the output of {@link #json}.
+     *
+     * @throws BrokenRecordException if a field is invalid
+     */
+    public static Origin parse(Map<?, ?> fields, String formatField) throws BrokenRecordException {
+        long format = JsonReader.number(fields, formatField, Integer.MAX_VALUE);
+        if (format == 0) {
+            throw new BrokenRecordException("there is no format 0");
+        }
+        ImmutableMap.Builder<String, Integer> revisions = ImmutableMap.builder();
+        if (format <= FORMAT && fields.get("revisions") instanceof Map<?, ?> stored) {
+            for (Object owner : stored.keySet()) {
+                revisions.put(owner.toString(), (int) JsonReader.number(stored, owner.toString(), Integer.MAX_VALUE));
+            }
+        }
+        Build build = new Build(
+                JsonReader.text(fields, "dsim"), fields.get("build") instanceof String fingerprint ? fingerprint : "");
+        return new Origin(format, build, revisions.buildOrThrow());
+    }
+
+    /** Whether the file is of a later release than a build that reads it. */
+    public boolean isLaterThan(Build reader) {
+        return format > FORMAT || build.isLaterThan(reader);
+    }
+
+    /**
+     * Refuses the file of a later release.
+     *
+     * @throws BrokenRecordException if it is one
+     */
+    public void requireReadableBy(Build reader) throws BrokenRecordException {
+        if (isLaterThan(reader)) {
+            throw new BrokenRecordException("it was written by a later release (dsim " + build.release() + ", format "
+                    + format + "); this is dsim " + reader.release() + " with formats up to " + FORMAT
+                    + ": upgrade dsim");
+        }
+    }
+
+    /** Whether a missing hash proves that the file was modified. */
+    public boolean isAlwaysHashed() {
+        return format >= FORMAT_ALWAYS_HASHED;
+    }
+
+    /** The definition of a scenario in a file of this origin, as the current format has it. */
+    public String definition(String stored) {
+        return DefinitionMigration.from(format, stored);
+    }
+
+    /** Whether a line of an event log of this origin, and a current line, describe the same event. */
+    public BiPredicate<String, String> sameEvent() {
+        return LogMigration.sameEvent(format);
+    }
+
+    /** Converts the steps of one recording of this origin, in their order, to the current format. */
+    public UnaryOperator<Map<?, ?>> stepReader() {
+        return StepMigration.from(format);
+    }
+
+    /** The corrections to a scenario's runs since the file was written. */
+    public ImmutableList<Correction> corrections(Scenario scenario) {
+        return Correction.since(revisions, scenario);
+    }
+
+    /** The known reasons why a scenario may now have other events than it had, one clause each. */
+    public ImmutableList<String> causes(Scenario scenario) {
+        ImmutableList.Builder<String> causes = ImmutableList.builder();
+        earlierRelease().flatMap(EarlierRelease::obstacle).ifPresent(causes::add);
+        corrections(scenario).stream()
+                .filter(correction -> correction.revision().changesEvents())
+                .forEach(correction -> causes.add("corrected since: " + correction));
+        Correction.revisions(scenario).forEach((owner, current) -> {
+            if (Objects.requireNonNullElse(revisions.get(owner), current) > current) {
+                causes.add("it was recorded with revision " + revisions.get(owner) + " of " + owner
+                        + ", and this is revision " + current);
+            }
+        });
+        return causes.build();
+    }
+
+    private Optional<EarlierRelease> earlierRelease() {
+        return EarlierRelease.of(format, build.release());
+    }
+
+    /** The program that reproduces the file, such as {@code dsim 0.1.0, commit f74f4d45}. */
+    @Override
+    public String toString() {
+        return earlierRelease()
+                .map(release -> "dsim " + build.release() + ", commit " + release.commit())
+                .orElseGet(build::toString);
+    }
+}

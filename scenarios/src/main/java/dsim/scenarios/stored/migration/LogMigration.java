@@ -1,0 +1,33 @@
+package dsim.scenarios.stored.migration;
+
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+
+/** Compares the lines of a stored event log with current ones. */
+public final class LogMigration {
+
+    /** Format 2 describes a message that was dropped while encoded by a text that differs from process to process. */
+    private static final String UNREPEATABLE = "\"subject\": \"dsim.sim.MessageEncoder$Encoded@";
+
+    private static final Pattern NAMES = Pattern.compile(",\"(?:message|type|subject)\": \"(?:[^\"\\\\]++|\\\\.)*+\"");
+
+    private LogMigration() {}
+
+    /** Whether a line in a format, and a current line, describe the same event. In format 1, names and texts do not count. */
+    public static BiPredicate<String, String> sameEvent(long format) {
+        if (format == 1) {
+            return (stored, now) -> withoutNames(stored)
+                    .replace("\"kind\": \"note\"", "\"kind\": \"observation\"")
+                    .replace("\"kind\": \"gone\"", "\"kind\": \"disconnect\"")
+                    .equals(withoutNames(now));
+        } else if (format == 2) {
+            return (stored, now) -> stored.equals(now)
+                    || (stored.contains(UNREPEATABLE) && withoutNames(stored).equals(withoutNames(now)));
+        }
+        return String::equals;
+    }
+
+    private static String withoutNames(String line) {
+        return NAMES.matcher(line).replaceAll("");
+    }
+}

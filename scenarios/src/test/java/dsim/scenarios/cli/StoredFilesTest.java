@@ -1,0 +1,252 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.google.common.hash.Hashing;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.RunRecord;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files that the releases wrote, and what becomes of files in the hands of users. */
+class StoredFilesTest {
+
+    private static final String FIRST = "d5c1349";
+    private static final String SECOND = "f74f4d45";
+    private static final String TASK = SECOND + "/three.yaml";
+
+    @TempDir
+    private Path directory;
+
+    private Shell shell;
+
+    @BeforeEach
+    void copyTheFiles() throws IOException {
+        shell = Shell.in(directory);
+        for (String release : List.of(FIRST, SECOND)) {
+            Path source = Path.of("src/test/resources/releases", release, "files");
+            try (Stream<Path> files = Files.walk(source)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, directory.resolve(release).resolve(source.relativize(file)));
+                }
+            }
+        }
+        shell.run("run", TASK, "--log", "json", "--out", "now");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "three/events.jsonl", "dropped-bytes", "pair.rec", "gcd-seven-join.rec"})
+    void ofTheSecondReleaseReplayAsIdentical(String name) {
+        shell.run("replay", SECOND + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheFirstReleaseStandBesideANewRun() {
+        shell.run("replay", FIRST + "/three")
+                .assertSays(
+                        ExitCode.DIVERGED,
+                        "reproduced by dsim 0.1.0, commit d5c1349",
+                        "verdict pass pass",
+                        "eventually leader-agreed after start passed passed",
+                        "crash leader.affected 1 1",
+                        "election.count.elections 5 5",
+                        "messages.by-type.Ok 4 4",
+                        "all 96 events of the log recur");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pair", "ring-leader-crash", "chang-roberts-all-start", "gossip-classroom"})
+    void ofTheFirstReleaseDeliverTheirRecordedMessages(String name) throws IOException {
+        String file = FIRST + "/" + name + ".rec";
+        long received =
+                Pattern.compile("\"receives ").matcher(read(file)).results().count();
+        long sent = Pattern.compile("\"sends ").matcher(read(file)).results().count();
+
+        shell.run("replay", file)
+                .assertSays(
+                        ExitCode.DIVERGED,
+                        "commit d5c1349",
+                        "receives " + received + " " + received,
+                        "sends " + sent + " " + sent);
+    }
+
+    @Test
+    void ofTheFirstReleaseMaySplitAFrame() throws IOException {
+        edit(
+                FIRST + "/pair.rec",
+                text -> text.replaceFirst("(.*\"hex\": \")(.{20})", "$1$2\",\"does\": []}\n$1")
+                        .replace("\"steps\": 9", "\"steps\": 10"));
+
+        shell.run("replay", FIRST + "/pair.rec").assertSays(ExitCode.DIVERGED, "receives 3 3", "verdict pass");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/three", "/pair.rec"})
+    void ofTheFirstReleaseAreComparedAndExported(String name) {
+        shell.run("diff", FIRST + name, SECOND + name).assertSays(ExitCode.DIVERGED, "cannot be repeated bit for bit");
+        shell.run("export", FIRST + name, "--format", "mermaid")
+                .assertSays(ExitCode.OK, "Coordinator", "commit d5c1349");
+    }
+
+    @Test
+    void ofTheFirstReleaseAreNeitherAcceptedNorRejected() {
+        shell.run("replay", FIRST + "/three", SECOND + "/three", "now", "--against", FIRST + "/three.yaml")
+                .assertSays(ExitCode.DIVERGED, "2 of 3 records accepted, 1 not verifiable by this version");
+    }
+
+    @Test
+    void areAcceptedWithoutWhatALaterReleaseAdds() throws IOException {
+        edit(
+                SECOND + "/three/run.json",
+                text -> hashedAgain(text.replace("      order: largest\\n", "")
+                        .replace("ties: keyed\\n", "")
+                        .replace("    \"messages.bytes\": 254,\n", "")
+                        .replace("worst case", "at most")));
+
+        shell.run("replay", SECOND + "/three", "--against", TASK).assertSays(ExitCode.OK, "1 of 1 records accepted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.9", "0.1.0", "99.0.0"})
+    void giveNoPassForAnotherVersion(String version) throws IOException {
+        edit(
+                "now/run.json",
+                text -> hashedAgain(text.replaceFirst("\"dsim\": \".*\"", "\"dsim\": \"" + version + "\"")
+                        .replace("\"messages.sent\": 19", "\"messages.sent\": 9")));
+
+        shell.run("replay", "now", "--against", TASK).assertSays(ExitCode.DIVERGED, "0 of 1 records accepted");
+    }
+
+    @Test
+    void ofThisBuildAreModifiedAlsoWithANewHash() throws IOException {
+        edit("now/run.json", text -> hashedAgain(text.replace("\"messages.sent\": 19", "\"messages.sent\": 9")));
+
+        shell.run("replay", "now").assertSays(ExitCode.USAGE, "'metrics': the record was modified");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            now/run.json            | "format": 3 | "format": 4 | a later release
+            f74f4d45/three/run.json | 0.1.0       | 10.0.0      | a later release (dsim 10.0.0
+            f74f4d45/pair.rec       | 0.1.0       | 10.0.0      | a later release (dsim 10.0.0
+            now/run.json            | sha256      | sha         | was modified
+            f74f4d45/three/run.json | : 254       | : 255       | 'messages.bytes': the record was modified
+            f74f4d45/three/run.json | worst case  | worst  case | was modified
+            f74f4d45/pair.rec       | TIME_OVER   | STOPPED     | was modified
+            """)
+    void areRefusedWithTheCause(String file, String before, String after, String cause) throws IOException {
+        edit(file, text -> text.replace(before, after));
+
+        shell.run("replay", file).assertSays(ExitCode.USAGE, cause);
+    }
+
+    static List<UnaryOperator<String>> editors() {
+        return List.of(
+                text -> text.replace("\n", "\r\n"),
+                text -> "\ufeff" + text,
+                String::stripTrailing,
+                text -> text + "\n\n",
+                text -> text.replace("\n  ", "\n\t"),
+                text -> "\ufeff" + text.strip().replace("\n", " \r\n"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("editors")
+    void surviveGitAndEditors(UnaryOperator<String> editor) throws IOException {
+        for (String file :
+                List.of("now/run.json", "now/events.jsonl", SECOND + "/three/run.json", SECOND + "/pair.rec")) {
+            edit(file, editor);
+            String edited = read(file);
+
+            Shell.Said said = shell.run("replay", file);
+
+            said.assertSays(ExitCode.OK, "identical: ");
+            assertFalse(said.out().contains("truncated"), said.out());
+            assertEquals(edited, read(file));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"d5c1349, 3, another digest", "f74f4d45, 0, (unchanged)"})
+    void areKeptByARunIntoTheirDirectory(String release, int exitCode, String says) throws IOException {
+        String before = read(release + "/three/run.json");
+
+        shell.run("run", TASK, "--out", release + "/three").assertSays(exitCode, says);
+
+        assertEquals(before, read(release + "/three/run.json"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void areKeptByASweep(String release) throws IOException {
+        String journal = read(release + "/journal.jsonl");
+        Files.writeString(
+                Files.createDirectory(directory.resolve("dsim-sweeps")).resolve("three.jsonl"), journal);
+
+        shell.run("sweep", TASK, "--seeds", "1..2", "--fresh")
+                .assertSays(
+                        ExitCode.OK,
+                        "three.jsonl has 3 runs of another build (dsim 0.1.0, commit " + release + ") and is kept");
+
+        shell.run("sweep", TASK, "--seeds", "1..4").assertSays(ExitCode.OK, "2 of 4 runs are reused");
+        shell.run("replay", "dsim-sweeps/three.jsonl").assertSays(ExitCode.DIVERGED, "Journal of 3 runs", "3 PASS 99");
+        assertEquals(journal, read("dsim-sweeps/three.jsonl"));
+    }
+
+    @Test
+    void ofRunsStartedTogetherAreAllKept() throws Exception {
+        List<Callable<Shell.Said>> runs = IntStream.rangeClosed(1, 32)
+                .<Callable<Shell.Said>>mapToObj(
+                        millis -> () -> shell.run("run", TASK, "--set", "network.latency=" + millis + "ms", "--json"))
+                .toList();
+        ExecutorService threads = Executors.newFixedThreadPool(runs.size());
+
+        List<Future<Shell.Said>> reports = threads.invokeAll(runs);
+
+        threads.shutdown();
+        for (Future<Shell.Said> each : reports) {
+            Map<?, ?> report = JsonReader.object(each.get().out());
+            assertEquals(
+                    report.get("digest"),
+                    RunRecord.parse(read(JsonReader.text(report, "record"))).digest());
+        }
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(directory.resolve(file));
+    }
+
+    private void edit(String file, UnaryOperator<String> change) throws IOException {
+        Files.writeString(directory.resolve(file), change.apply(read(file)));
+    }
+
+    private static String hashedAgain(String record) {
+        String hash = "(?<=\"sha256\": \")[0-9a-f]*";
+        return record.replaceFirst(
+                hash,
+                Hashing.sha256()
+                        .hashString(record.replaceFirst(hash, ""), StandardCharsets.UTF_8)
+                        .toString());
+    }
+}
