@@ -55,7 +55,7 @@ public final class Algorithm<C extends Record, M, T> {
     private final ImmutableList<MetricDefinition> metrics;
     private final ImmutableList<RoleDefinition> roles;
     private final ImmutableList<LiveMode<C, M, ?>> liveModes;
-    private final ImmutableMap<String, Function<Deployment<C>, ReportObserver>> reportObservers;
+    private final ImmutableMap<String, BiFunction<Deployment<C>, SharedAggregates, ReportObserver>> reportObservers;
 
     private Algorithm(Builder<C, M, T> parts) {
         this.parts = parts;
@@ -186,7 +186,12 @@ public final class Algorithm<C extends Record, M, T> {
     }
 
     public ImmutableMap<String, ReportObserver> reportObservers(Deployment<C> run) {
-        return ImmutableMap.copyOf(Maps.transformValues(reportObservers, each -> each.apply(run)));
+        return reportObservers(run, new SharedAggregates());
+    }
+
+    /** The observers of a run. The caller passes the events to them, and to the aggregates that they have asked for. */
+    public ImmutableMap<String, ReportObserver> reportObservers(Deployment<C> run, SharedAggregates aggregates) {
+        return ImmutableMap.copyOf(Maps.transformValues(reportObservers, each -> each.apply(run, aggregates)));
     }
 
     /**
@@ -247,8 +252,8 @@ public final class Algorithm<C extends Record, M, T> {
         private final ImmutableList.Builder<MetricDefinition> metrics = ImmutableList.builder();
         private final ImmutableList.Builder<RoleDefinition> roles = ImmutableList.builder();
         private final ImmutableList.Builder<LiveMode<C, M, ?>> liveModes = ImmutableList.builder();
-        private final ImmutableMap.Builder<String, Function<Deployment<C>, ReportObserver>> reportObservers =
-                ImmutableMap.builder();
+        private final ImmutableMap.Builder<String, BiFunction<Deployment<C>, SharedAggregates, ReportObserver>>
+                reportObservers = ImmutableMap.builder();
 
         private Builder(
                 String name, Class<C> config, Class<M> messages, Function<GroupContext<C>, ActorFactory<M, T>> actor) {
@@ -432,7 +437,13 @@ public final class Algorithm<C extends Record, M, T> {
          * @param word names the observer; algorithms of a run that use the same word share one observer
          */
         public Builder<C, M, T> report(String word, Function<Deployment<C>, ReportObserver> observer) {
-            reportObservers.put(word, observer);
+            reportObservers.put(word, (run, aggregates) -> observer.apply(run));
+            return this;
+        }
+
+        /** As {@link #report}, for an observer that reads the aggregates of the metrics. */
+        public Builder<C, M, T> reportOfAggregates(String word, Function<SharedAggregates, ReportObserver> observer) {
+            reportObservers.put(word, (run, aggregates) -> observer.apply(aggregates));
             return this;
         }
 

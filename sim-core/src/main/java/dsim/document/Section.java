@@ -1,7 +1,8 @@
 package dsim.document;
 
 /** A part of a report. */
-public sealed interface Section permits Facts, Paragraphs, Listing, Table, Chart, Timeline, SpaceTime, RingDiagram {
+public sealed interface Section
+        permits Facts, Paragraphs, Listing, Table, Chart, Timeline, SpaceTime, RingDiagram, GraphDiagram {
 
     /**
      * The name of this section in JSON, unique within the report and stable across versions, such as {@code checks}. Empty:

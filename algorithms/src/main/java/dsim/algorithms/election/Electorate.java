@@ -1,5 +1,6 @@
 package dsim.algorithms.election;
 
+import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
@@ -18,7 +19,7 @@ public final class Electorate {
     private final ImmutableList<Member> members;
     private final ImmutableList<Member> twiceRound;
     private final ImmutableList<Member> ladder;
-    private final ImmutableMap<ProcessId, Member> byId;
+    private final ImmutableMap<ProcessId, Integer> places;
     private final ImmutableMap<Address, Member> byAddress;
 
     private Electorate(IdOrder order, ImmutableList<Member> members) {
@@ -26,7 +27,9 @@ public final class Electorate {
         this.members = members;
         this.twiceRound = ImmutableList.copyOf(Iterables.concat(members, members));
         this.ladder = ImmutableList.sortedCopyOf(Comparator.comparing(Member::id, order), members);
-        this.byId = Maps.uniqueIndex(members, Member::id);
+        this.places = Maps.uniqueIndex(
+                ContiguousSet.closedOpen(0, members.size()),
+                place -> members.get(place).id());
         this.byAddress = Maps.uniqueIndex(members, Member::address);
     }
 
@@ -90,8 +93,10 @@ public final class Electorate {
      * @throws IllegalArgumentException if no member has the id
      */
     public ImmutableList<Member> successors(ProcessId id) {
-        Member member = of(id).orElseThrow(() -> new IllegalArgumentException("not a member of the electorate: " + id));
-        int place = members.indexOf(member);
+        Integer place = places.get(id);
+        if (place == null) {
+            throw new IllegalArgumentException("not a member of the electorate: " + id);
+        }
         return twiceRound.subList(place + 1, place + 1 + members.size());
     }
 
@@ -101,7 +106,7 @@ public final class Electorate {
     }
 
     public Optional<Member> of(ProcessId id) {
-        return Optional.ofNullable(byId.get(id));
+        return Optional.ofNullable(places.get(id)).map(members::get);
     }
 
     public Optional<Member> at(Address address) {

@@ -1,10 +1,11 @@
 package dsim.reports.chart;
 
 import dsim.document.Chart;
+import dsim.document.GraphDiagram;
 import dsim.document.RingDiagram;
 import dsim.document.Timeline;
 
-/** Draws charts, timelines and rings as SVG. Colours are CSS variables, set by {@link #STYLE} for light and dark. */
+/** Draws charts, timelines, rings and graphs as SVG. Colours are CSS variables, set by {@link #STYLE} for light and dark. */
 public final class Drawing {
 
     /**
@@ -27,6 +28,10 @@ public final class Drawing {
             .drawing .spokes { outline: none; } .drawing .spokes .thin { opacity: 0.35; }
             .drawing .spokes:hover .thin, .drawing .spokes:focus .thin { opacity: 1; stroke-width: 2.5; }
             .drawing .mark { fill: var(--paper); stroke-width: 1.6; }
+            .drawing .link { stroke: var(--faint); opacity: 0.6; } .drawing .lost { stroke: var(--c1); stroke-dasharray: 4 3; }
+            .drawing .alive { fill: var(--c0); stroke: var(--paper); } .drawing .dead { stroke: var(--c1); stroke-width: 3; }
+            .drawing .remote { fill: var(--paper); stroke: var(--c2); stroke-width: 2; }
+            .drawing .halo { stroke: var(--paper); stroke-width: 3; paint-order: stroke; }
             @media screen and (prefers-color-scheme: dark) {
               .drawing:not(.on-paper) { --paper: #14171c; --ink: #e8eaed; --faint: #a2abb5; --grid: #2b3038;
                 --c0: #5cb8f2; --c1: #ff9a4d; --c2: #3ecf9f; --c3: #ee9dcb; --c4: #e3cf57; --c5: #b4bac2; }
@@ -60,5 +65,14 @@ public final class Drawing {
      */
     public static String svg(RingDiagram ring, String id) {
         return new RingPainter(ring).painted(id);
+    }
+
+    /**
+     * Draws a graph. The time grows with the square of the number of nodes.
+     *
+     * @param id see {@link #svg(Chart, String)}
+     */
+    public static String svg(GraphDiagram graph, String id) {
+        return new GraphPainter(graph).painted(id);
     }
 }

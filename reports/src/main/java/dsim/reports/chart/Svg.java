@@ -85,6 +85,11 @@ final class Svg {
         text.append("</").append(name).append(">\n");
     }
 
+    /** Writes the text that appears when the pointer rests on the open element. */
+    void tooltip(String words) {
+        text.append("<title>").append(escaped(words)).append("</title>\n");
+    }
+
     /** Draws a straight line. */
     void line(String kind, double x1, double y1, double x2, double y2) {
         element("line", "class", kind, "x1", x1, "y1", y1, "x2", x2, "y2", y2);

@@ -7,6 +7,7 @@ import dsim.document.Column;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.GraphDiagram;
 import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.RingDiagram;
@@ -24,6 +25,8 @@ import java.util.stream.Collectors;
 
 /** Prints a document as a self-contained HTML file. Supports light mode, dark mode and printing. */
 public final class HtmlPrinter {
+
+    private static final int GRAPH_NODES_MAX = 350;
 
     /** A program makes longer data of a diagram again. */
     private static final int DIAGRAM_MAX = 20_000;
@@ -155,6 +158,8 @@ public final class HtmlPrinter {
             figure(Drawing.svg(timeline, "figure-" + ++drawings), timeline.caption());
         } else if (section instanceof RingDiagram ring) {
             figure(Drawing.svg(ring, "figure-" + ++drawings), ring.caption());
+        } else if (section instanceof GraphDiagram graph) {
+            graph(graph);
         } else if (section instanceof SpaceTime diagram) {
             title(section);
             html.append(diagrams.apply(diagram));
@@ -180,6 +185,18 @@ public final class HtmlPrinter {
         }
     }
 
+    private void graph(GraphDiagram graph) {
+        if (graph.nodes().size() > GRAPH_NODES_MAX) {
+            title(graph);
+            element(
+                    "p",
+                    "More than " + GRAPH_NODES_MAX
+                            + " nodes are not drawn. 'export --format overlay' writes them for Gephi.");
+        } else if (!graph.nodes().isEmpty()) {
+            figure(Drawing.svg(graph, "figure-" + ++drawings), "");
+        }
+    }
+
     private void title(Section section) {
         if (!section.title().isEmpty()) {
             element("h2", section.title());
@@ -194,8 +211,13 @@ public final class HtmlPrinter {
             html.append("<dl>\n");
             for (Facts.Fact fact : shown) {
                 html.append("<dt>").append(escaped(fact.label())).append("</dt><dd>");
-                html.append(code(fact.value(), ValueText.withUnit(fact.value())))
-                        .append("</dd>\n");
+                List<String> bars = BarText.of(fact.value());
+                if (bars.isEmpty()) {
+                    html.append(code(fact.value(), ValueText.withUnit(fact.value())));
+                } else {
+                    element("pre", String.join("\n", bars));
+                }
+                html.append("</dd>\n");
             }
             html.append("</dl>\n");
         }

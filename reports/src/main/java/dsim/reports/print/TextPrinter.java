@@ -10,6 +10,7 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
+import dsim.document.Value;
 import java.util.List;
 
 /**
@@ -87,11 +88,16 @@ public final class TextPrinter {
                 .reduce(LABEL_MIN, Math::max);
         int width = Math.min(widest, LABEL_MAX);
         for (Fact fact : facts) {
-            String value = ValueText.withUnit(fact.value());
-            List<String> lines = fact.value() instanceof Command
-                    ? List.of(value)
-                    : PlainText.wrapped(value, PlainText.WIDTH - width);
-            text.rows(fact.label(), width, lines);
+            text.rows(fact.label(), width, lines(fact.value(), PlainText.WIDTH - width));
         }
+    }
+
+    private static List<String> lines(Value value, int width) {
+        List<String> bars = BarText.of(value);
+        if (!bars.isEmpty()) {
+            return bars;
+        }
+        String text = ValueText.withUnit(value);
+        return value instanceof Command ? List.of(text) : PlainText.wrapped(text, width);
     }
 }

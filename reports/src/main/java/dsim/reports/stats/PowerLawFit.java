@@ -1,5 +1,8 @@
 package dsim.reports.stats;
 
+import dsim.reports.stats.XMinSearch.Method;
+import java.util.Optional;
+
 /**
  * A power law fitted to the upper part of a tally.
  *
@@ -20,7 +23,7 @@ public record PowerLawFit(PowerLaw law, long n, long tail, double distance) {
      *     value is not an integer
      */
     public static PowerLawFit of(Scale scale, Tally tally) {
-        return of(tally, new XMinSearch(scale, tally).best());
+        return of(tally, new XMinSearch(scale, tally, Method.EXACT).best());
     }
 
     /**
@@ -32,7 +35,21 @@ public record PowerLawFit(PowerLaw law, long n, long tail, double distance) {
      */
     public static PowerLawFit from(Scale scale, Tally tally, double xMin) {
         PowerLaw.checkXMin(scale, xMin);
-        return of(tally, new XMinSearch(scale, tally).at(xMin));
+        return of(tally, new XMinSearch(scale, tally, Method.EXACT).at(xMin));
+    }
+
+    /**
+     * The fit that most published exponents come from: {@code powerlaw.Fit(values)} of Python's package {@code powerlaw} 1.4, or
+     * with a discrete scale {@code Fit(values, discrete=True)}. It measures the distance only just below each distinct value, and
+     * approximates the discrete exponent (equation 3.7). It says nothing on whether the values follow a power law.
+     *
+     * @return empty if there are fewer than two distinct positive values
+     * @throws IllegalArgumentException if the scale is discrete and a value is not an integer
+     */
+    public static Optional<PowerLawFit> usual(Scale scale, Tally tally) {
+        return tally.distinct() - tally.indexOf(Double.MIN_VALUE) < 2
+                ? Optional.empty()
+                : Optional.of(of(tally, new XMinSearch(scale, tally, Method.USUAL).best()));
     }
 
     private static PowerLawFit of(Tally tally, XMinSearch.Candidate candidate) {

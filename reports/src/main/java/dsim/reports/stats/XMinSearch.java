@@ -16,7 +16,15 @@ final class XMinSearch {
     /** The number of quantiles of the tail that are checked before all its values. */
     private static final int QUANTILES = 16;
 
+    /** How the exponent and the distance of a candidate are computed. */
+    enum Method {
+        EXACT,
+        /** See {@link PowerLawFit#usual}. */
+        USUAL
+    }
+
     private final Scale scale;
+    private final Method method;
     private final double[] values;
 
     /** The number of values greater than or equal to each distinct value, followed by 0. */
@@ -35,11 +43,12 @@ final class XMinSearch {
      *
      * @throws IllegalArgumentException if the scale is discrete and a value is not an integer
      */
-    XMinSearch(Scale scale, Tally tally) {
+    XMinSearch(Scale scale, Tally tally, Method method) {
         if (scale == Scale.DISCRETE && !tally.isWhole()) {
             throw new IllegalArgumentException("a discrete law needs integers, but some values are not");
         }
         this.scale = scale;
+        this.method = method;
         int below = tally.indexOf(Double.MIN_VALUE);
         this.values = new double[tally.distinct() - below];
         this.reaching = new long[values.length + 1];
@@ -100,7 +109,10 @@ final class XMinSearch {
     }
 
     private PowerLaw lawFrom(int index) {
-        return PowerLaw.likeliest(scale, logRatios[index] / reaching[index], values[index]);
+        double meanLogRatio = logRatios[index] / reaching[index];
+        return method == Method.USUAL && scale == Scale.DISCRETE
+                ? new PowerLaw(scale, 1 + 1 / (meanLogRatio - StrictMath.log1p(-0.5 / values[index])), values[index])
+                : PowerLaw.likeliest(scale, meanLogRatio, values[index]);
     }
 
     /** The distance; if it exceeds the bound, any number above the bound. */
@@ -156,6 +168,9 @@ final class XMinSearch {
     private double gap(PowerLaw law, int from, int index) {
         double n = reaching[from];
         double before = law.survival(values[index]);
+        if (method == Method.USUAL) {
+            return StrictMath.abs(before - reaching[index] / n);
+        }
         double after = scale == Scale.DISCRETE ? law.survival(values[index] + 1) : before;
         long reachingAfter = scale == Scale.DISCRETE ? reaching[index + 1] : reaching[index + 1] + 1;
         return StrictMath.max(StrictMath.abs(before - reaching[index] / n), StrictMath.abs(after - reachingAfter / n));

@@ -85,7 +85,7 @@ final class StudyTrials implements Trials {
 
     @Override
     public ImmutableMap<String, Measurement> simulate(String yaml, String... overrides) {
-        RunResult result = ScenarioRun.of(
+        RunResult result = ScenarioRun.evaluate(
                 reader.read(
                                 FILE,
                                 ResourceLoader.only(FILE, yaml.getBytes(StandardCharsets.UTF_8)),

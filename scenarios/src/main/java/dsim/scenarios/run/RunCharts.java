@@ -57,7 +57,8 @@ final class RunCharts {
             sections.add(delays());
         }
         result.metrics().forEach((name, measured) -> {
-            if (measured.isCurve()) {
+            if (measured.isCurve()
+                    && result.sections().stream().noneMatch(own -> own.key().equals(name))) {
                 sections.add(curve(name, measured));
             }
         });

@@ -257,7 +257,7 @@ public final class RunEvaluator {
     }
 
     private <C extends Record> ImmutableMap<String, ReportObserver> reportObservers(Algorithm<C, ?, ?> algorithm) {
-        return algorithm.reportObservers(deployment(algorithm));
+        return algorithm.reportObservers(deployment(algorithm), views);
     }
 
     private <C extends Record> ImmutableList<String> theory(Algorithm<C, ?, ?> algorithm) {

@@ -12,6 +12,7 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.GraphDiagram;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.RingDiagram;
@@ -142,13 +143,11 @@ public final class RunReport {
         all.add(new Facts("overrides", "Overrides", overrides));
         all.add(header());
         all.add(checks());
-        result.sections().stream().filter(RingDiagram.class::isInstance).forEach(all::add);
+        result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
         diagram.ifPresent(all::add);
         charts.stream().filter(Timeline.class::isInstance).forEach(all::add);
         all.add(timeline(), faults());
-        result.sections().stream()
-                .filter(each -> !(each instanceof RingDiagram))
-                .forEach(all::add);
+        result.sections().stream().filter(each -> !isTopology(each)).forEach(all::add);
         all.addAll(sections);
         all.add(metrics());
         charts.stream().filter(Chart.class::isInstance).forEach(all::add);
@@ -161,6 +160,10 @@ public final class RunReport {
         }
         all.add(footer());
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
+    }
+
+    private static boolean isTopology(Section section) {
+        return section instanceof RingDiagram || section instanceof GraphDiagram;
     }
 
     // ---- verdict

@@ -43,6 +43,7 @@ public record PowerLawReport(String name, Tally tally, PowerLawStudy.Plan plan, 
         PowerLawFit fit = study.fit();
         return ImmutableList.of(
                 new Fact("alpha", "", Value.of(fit.alpha(), 4)),
+                new Fact("alphaUsual", "", Value.of(usualAlpha(Scale.CONTINUOUS), 4)),
                 new Fact("alphaLow", "", end(Interval::low)),
                 new Fact("alphaHigh", "", end(Interval::high)),
                 new Fact("stderr", "", Value.of(fit.standardError(), 4)),
@@ -66,6 +67,10 @@ public record PowerLawReport(String name, Tally tally, PowerLawStudy.Plan plan, 
                                         "lognormal",
                                         new Value.Quantity(
                                                 study.tail().logNormal().z(), 2, "")))));
+    }
+
+    private double usualAlpha(Scale scale) {
+        return PowerLawFit.usual(scale, tally).orElseThrow().alpha();
     }
 
     private Value end(ToDoubleFunction<Interval> end) {
@@ -107,6 +112,12 @@ public record PowerLawReport(String name, Tally tally, PowerLawStudy.Plan plan, 
                     "the continuous estimate from the same x_min is " + Numbers.fixed(study.continuousAlpha(), 4)
                             + "; it is biased for integers"));
         }
+        words.add(word(
+                "usual fit",
+                Numbers.fixed(usualAlpha(Scale.CONTINUOUS), 4) + " as by Python's powerlaw.Fit(values)"
+                        + (tally.isWhole()
+                                ? "; with discrete=True " + Numbers.fixed(usualAlpha(Scale.DISCRETE), 4)
+                                : "")));
         return words.build();
     }
 

@@ -40,6 +40,11 @@ public final class GossipMetrics {
                         "number of peers by degree at the end; the value is the mean degree",
                         Overlay::degreeDistribution))
                 .metric(OVERLAY.metric(
+                        "overlay.alpha",
+                        COUNT,
+                        "exponent of the degrees at the end by the usual fit; no evidence of a power law",
+                        Overlay::alpha))
+                .metric(OVERLAY.metric(
                         "overlay.components",
                         COUNT,
                         "connected components of the overlay at the end",
@@ -67,10 +72,8 @@ public final class GossipMetrics {
                         "time from a crash to its detection by a neighbour; the value is the longest",
                         Failures::detection))
                 .metric(FAILURES.metric(
-                        "gossip.false-deaths",
-                        COUNT,
-                        "live neighbours that were declared dead",
-                        Failures::falseDeaths));
+                        "gossip.false-deaths", COUNT, "live neighbours that were declared dead", Failures::falseDeaths))
+                .reportOfAggregates("overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES)));
     }
 
     /** Those that need peers which report their links, and messages which count theirs. */

@@ -1,6 +1,9 @@
 package dsim.algorithms.gossip.metrics;
 
+import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.AddressNumbers;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
@@ -9,6 +12,11 @@ import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
 import dsim.algorithms.gossip.protocol.IntSet;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Measurement;
+import dsim.document.GraphDiagram;
+import dsim.document.GraphDiagram.State;
+import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.Scale;
+import dsim.reports.stats.Tally;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
@@ -35,6 +43,13 @@ final class Overlay implements TraceSink {
         private boolean hasJoined;
         private long incarnation;
         private int degree;
+
+        /** Remote until it reports something itself. */
+        private State state = State.REMOTE;
+
+        /** Its neighbours when it died. */
+        private ImmutableIntArray lastNeighbours = ImmutableIntArray.of();
+
         private final IntSet neighbours = new IntSet();
     }
 
@@ -43,10 +58,11 @@ final class Overlay implements TraceSink {
         if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             if (event.subject() instanceof NeighboursAdded added) {
                 int node = numberOf(event.node());
+                peers.get(node).state = State.ALIVE;
                 added.neighbours().forEach(neighbour -> add(node, numberOf(neighbour.address())));
                 change();
             } else if (event.subject() instanceof DeclaredDead dead) {
-                remove(numberOf(event.node()), numberOf(dead.neighbour().address()));
+                declareDead(numberOf(event.node()), numberOf(dead.neighbour().address()));
                 change();
             } else if (event.subject() instanceof Joined joined) {
                 join(event.node(), joined.self());
@@ -56,7 +72,11 @@ final class Overlay implements TraceSink {
             int node = numbers.find(event.node());
             if (node >= 0) {
                 countLinks(node, -1);
-                peers.set(node, new Peer());
+                Peer dead = new Peer();
+                dead.state = State.DEAD;
+                dead.lastNeighbours =
+                        ImmutableIntArray.copyOf(peers.get(node).neighbours.toArray());
+                peers.set(node, dead);
                 change();
             }
         }
@@ -67,6 +87,7 @@ final class Overlay implements TraceSink {
         int number = numberOf(self.address());
         numbers.alias(node, number);
         Peer peer = peers.get(number);
+        peer.state = State.ALIVE;
         peer.incarnation = self.incarnation();
         if (!peer.hasJoined) {
             peer.hasJoined = true;
@@ -81,7 +102,12 @@ final class Overlay implements TraceSink {
         }
     }
 
-    private void remove(int node, int neighbour) {
+    private void declareDead(int node, int neighbour) {
+        Peer dead = peers.get(neighbour);
+        if (dead.state == State.REMOTE) {
+            dead.state = State.DEAD;
+            dead.lastNeighbours = ImmutableIntArray.of(node);
+        }
         if (isLinked(node, neighbour)) {
             peers.get(node).degree--;
             peers.get(neighbour).degree--;
@@ -149,6 +175,43 @@ final class Overlay implements TraceSink {
                 .filter(peer -> peer.hasJoined)
                 .mapToInt(peer -> peer.degree)
                 .toArray();
+    }
+
+    Tally tally() {
+        return Tally.of(degrees());
+    }
+
+    /** The exponent by the usual fit; none if all degrees are equal. */
+    Measurement alpha() {
+        Tally tally = tally();
+        return PowerLawFit.usual(Scale.CONTINUOUS, tally)
+                .map(fit -> Measurement.of(
+                        tally.n(),
+                        fit.alpha(),
+                        ImmutableMap.of(
+                                "x-min", fit.xMin(),
+                                "tail", (double) fit.tail(),
+                                "discrete",
+                                        PowerLawFit.usual(Scale.DISCRETE, tally)
+                                                .orElseThrow()
+                                                .alpha())))
+                .orElse(Measurement.NONE);
+    }
+
+    /** A view of all peers, also the dead ones and those of other processes. */
+    List<GraphDiagram.Node> nodes() {
+        return Lists.transform(ContiguousSet.closedOpen(0, peers.size()).asList(), this::node);
+    }
+
+    private GraphDiagram.Node node(int number) {
+        Peer peer = peers.get(number);
+        int[] linked = Arrays.stream(peer.neighbours.toArray())
+                .filter(other -> isLinked(number, other) || peers.get(other).state != State.ALIVE)
+                .toArray();
+        return new GraphDiagram.Node(
+                numbers.address(number).name(),
+                peer.state,
+                peer.state == State.DEAD ? peer.lastNeighbours : ImmutableIntArray.copyOf(linked));
     }
 
     Measurement edges() {

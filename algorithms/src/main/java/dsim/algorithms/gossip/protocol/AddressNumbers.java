@@ -41,6 +41,11 @@ public final class AddressNumbers {
         return number;
     }
 
+    /** The address that got a number. */
+    public Address address(int number) {
+        return addresses.get(number);
+    }
+
     /** Makes another address the same as the one with this number. */
     public void alias(Address address, int number) {
         numbers.put(address, number);

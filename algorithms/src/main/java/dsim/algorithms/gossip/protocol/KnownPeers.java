@@ -38,7 +38,13 @@ public final class KnownPeers {
         list.forEach(each -> put(each.address(), Math.max(0, each.degree())));
     }
 
-    private void put(Address address, int degree) {
+    /** Counts one more link of the peer at a position. */
+    public void addLink(int position) {
+        degrees[position]++;
+    }
+
+    /** Adds one peer, before any has been removed. */
+    public void put(Address address, int degree) {
         int slot = slot(address);
         if (index[slot] != 0) {
             int position = index[slot] - 1;

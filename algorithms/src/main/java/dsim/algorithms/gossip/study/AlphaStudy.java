@@ -9,26 +9,23 @@ import dsim.algorithm.Range;
 import dsim.algorithm.Study;
 import dsim.algorithm.Trials;
 import dsim.algorithms.gossip.protocol.Attachment;
-import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
-import dsim.algorithms.gossip.protocol.KnownPeers;
 import dsim.document.Document;
-import dsim.document.Numbers;
-import dsim.random.Rng;
 import dsim.random.Seed;
-import dsim.random.StreamKey;
-import java.util.Arrays;
-import java.util.Objects;
+import dsim.reports.stats.PowerLawStudy;
 import java.util.Optional;
 
 /**
  * {@code measure alpha}: the exponent of the overlay's degrees by rule of attachment and number of peers. Up to {@value
  * #PROTOCOL_MAX} peers join by the simulated gossip protocol, one after the other. More peers join by the rule alone, each
- * newcomer knowing all others and their degrees. With {@code --live}, the overlay is that of an existing network.
+ * newcomer knowing all others, unless {@code --protocol} is given. With {@code --live}, the overlay is that of an existing network.
  */
 public final class AlphaStudy {
 
     /** With more peers, the peer lists of the protocol take too long. */
     static final int PROTOCOL_MAX = 1000;
+
+    /** The time of the rule alone grows with the square of the number of peers. */
+    private static final int RULE_MAX = 20_000;
 
     private static final int LINKS = 2;
     private static final int MOST_LINKS = 4;
@@ -47,7 +44,7 @@ public final class AlphaStudy {
                     label = "A")
             ImmutableList<Double> attractiveness,
 
-            @Param(value = "numbers of peers", byDefault = "[4, 21, 100, 1000, 10000]", min = "3", max = "20000")
+            @Param(value = "numbers of peers", byDefault = "[4, 21, 100, 1000, 10000]", min = "3", max = "1000000")
             ImmutableList<Integer> sizes,
 
             @Param(value = "seeds; their overlays are fitted together", byDefault = "1..5", min = "0", label = "A..B")
@@ -55,6 +52,12 @@ public final class AlphaStudy {
 
             @Param(value = "refits for the interval and the test", byDefault = "100", min = "0", max = "100000")
             int bootstrap,
+
+            @Param(value = "simulates the protocol also for more than 1,000 peers", byDefault = "false")
+            boolean protocol,
+
+            @Param(value = "simulates the protocol with lists of at most so many peers", min = "1", max = "1000000")
+            Optional<Integer> listLimit,
 
             @Param(
                     value = "seeds of a live network to measure instead, one IP:PORT per line",
@@ -67,6 +70,10 @@ public final class AlphaStudy {
             if (seeds.high() - seeds.low() >= SEEDS_MAX) {
                 throw new IllegalArgumentException("--seeds: at most " + SEEDS_MAX);
             }
+            if (!protocol && listLimit.isEmpty() && sizes.stream().anyMatch(n -> n > RULE_MAX)) {
+                throw new IllegalArgumentException(
+                        "--sizes: at most " + RULE_MAX + "; for more, add --list-limit 50 or --protocol");
+            }
             attachments(rules, attractiveness);
         }
 
@@ -78,9 +85,6 @@ public final class AlphaStudy {
                     .collect(ImmutableSet.toImmutableSet());
         }
     }
-
-    /** Overlays of one size that grow by the same rule. */
-    private record Task(Attachment rule, int n) {}
 
     private AlphaStudy() {}
 
@@ -96,80 +100,31 @@ public final class AlphaStudy {
         if (options.live().isPresent()) {
             return LiveOverlay.measure(options.live().get(), options.bootstrap(), trials);
         }
-        ImmutableList.Builder<Task> tasks = ImmutableList.builder();
+        ImmutableList.Builder<OverlayGrowth> tasks = ImmutableList.builder();
         for (Attachment rule : Options.attachments(options.rules(), options.attractiveness())) {
-            ImmutableSet.copyOf(options.sizes()).forEach(n -> tasks.add(new Task(rule, n)));
+            ImmutableSet.copyOf(options.sizes()).forEach(n -> tasks.add(new OverlayGrowth(rule, n)));
         }
         return new AlphaReport(trials.run(tasks.build(), task -> fit(task, options, trials))).document();
     }
 
-    private static DegreeFit fit(Task task, Options options, Trials trials) {
-        ImmutableIntArray.Builder degrees = ImmutableIntArray.builder();
+    private static DegreeFit fit(OverlayGrowth task, Options options, Trials trials) {
+        boolean isByProtocol = task.n() <= PROTOCOL_MAX
+                || options.protocol()
+                || options.listLimit().isPresent();
+        ImmutableList.Builder<ImmutableIntArray> overlays = ImmutableList.builder();
         // the rule of the assignment gives the same degrees for any seed
-        long last = task.rule().isTopHalf()
+        long last = task.rule().isTopHalf() && options.listLimit().isEmpty()
                 ? options.seeds().low()
                 : options.seeds().high();
         for (long number = options.seeds().low(); number <= last; number++) {
             Seed seed = Seed.of(number);
-            degrees.addAll(
-                    task.n() <= PROTOCOL_MAX
-                            ? grownByProtocol(task.rule(), task.n(), seed, trials)
-                            : grownByRule(task.rule(), task.n(), seed));
+            overlays.add(isByProtocol ? task.byProtocol(seed, options.listLimit(), trials) : task.byRule(seed));
         }
         return DegreeFit.of(
-                task.rule(),
-                task.n(),
-                degrees.build().toArray(),
-                options.bootstrap(),
-                Seed.of(options.seeds().low()));
-    }
-
-    private static ImmutableIntArray grownByProtocol(Attachment rule, int n, Seed seed, Trials trials) {
-        String yaml = """
-                stop: {when: quiescent, max-events: 1000000000}
-                network: {latency: 1ms}
-                nodes:
-                  seed: {run: gossip-seed, count: 3}
-                  peer: {run: gossip-peer, start: {every: 100ms}, params: {messages: 0, liveness-every: never}}
-                """;
-        String params = "nodes.peer.params.";
-        ImmutableIntArray.Builder degrees = ImmutableIntArray.builder(n);
-        Objects.requireNonNull(trials.simulate(
-                                yaml,
-                                "seed=" + seed,
-                                "nodes.peer.count=" + n,
-                                params + "attach=" + new AttachmentTheory(rule).word(),
-                                params + "links=" + rule.links(),
-                                params + "attractiveness=" + Numbers.exact(rule.attractiveness()),
-                                params + "most-links=" + rule.mostLinks())
-                        .get("overlay.degrees"))
-                .parts()
-                .forEach((degree, peers) -> {
-                    for (int i = 0; i < peers; i++) {
-                        degrees.add(Integer.parseInt(degree));
-                    }
-                });
-        return degrees.build();
-    }
-
-    private static ImmutableIntArray grownByRule(Attachment rule, int n, Seed seed) {
-        Rng rng = new Rng(StreamKey.of(seed, "overlay").with(n));
-        Address[] addresses = new Address[n];
-        Arrays.setAll(addresses, i -> Address.of("peer" + (i + 1), 1));
-        int[] degrees = new int[n];
-        for (int newcomer = 1; newcomer < n; newcomer++) {
-            ImmutableList.Builder<PeerEntry> list = ImmutableList.builderWithExpectedSize(newcomer);
-            for (int i = 0; i < newcomer; i++) {
-                list.add(new PeerEntry(addresses[i], degrees[i]));
-            }
-            KnownPeers known = new KnownPeers();
-            known.unite(list.build());
-            int[] chosen = rule.choose(known, StrictMath.min(newcomer, rule.wanted(newcomer)), rng);
-            degrees[newcomer] = chosen.length;
-            for (int place : chosen) {
-                degrees[place]++;
-            }
-        }
-        return ImmutableIntArray.copyOf(degrees);
+                task,
+                isByProtocol,
+                overlays.build(),
+                PowerLawStudy.Plan.discrete(
+                        options.bootstrap(), Seed.of(options.seeds().low())));
     }
 }

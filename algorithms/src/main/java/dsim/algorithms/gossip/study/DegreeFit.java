@@ -1,12 +1,15 @@
 package dsim.algorithms.gossip.study;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.math.Stats;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.algorithms.gossip.protocol.Attachment;
-import dsim.random.Seed;
 import dsim.reports.stats.DegreeLaw;
 import dsim.reports.stats.Degrees;
+import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
+import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
 import java.util.Optional;
@@ -18,23 +21,52 @@ import java.util.Optional;
  * @param n number of peers of each overlay
  * @param degrees of all peers of all overlays, rising
  * @param study empty if there are no two different degrees
+ * @param usualFits those of the single overlays, on both scales
  */
-record DegreeFit(AttachmentTheory theory, int n, ImmutableIntArray degrees, Optional<PowerLawStudy> study) {
+record DegreeFit(
+        AttachmentTheory theory,
+        int n,
+        boolean isByProtocol,
+        ImmutableIntArray degrees,
+        Optional<PowerLawStudy> study,
+        ImmutableList<PowerLawFit> usualFits) {
 
-    /**
-     * Fits a power law.
-     *
-     * @param degrees of all peers of all overlays
-     * @param samples of the bootstrap
-     */
-    static DegreeFit of(Attachment rule, int n, int[] degrees, int samples, Seed seed) {
-        int[] rising = degrees.clone();
-        Arrays.sort(rising);
+    /** Fits power laws to the degrees of some overlays. */
+    static DegreeFit of(
+            OverlayGrowth growth,
+            boolean isByProtocol,
+            ImmutableList<ImmutableIntArray> overlays,
+            PowerLawStudy.Plan plan) {
+        int[] rising = overlays.stream()
+                .flatMapToInt(ImmutableIntArray::stream)
+                .sorted()
+                .toArray();
+        ImmutableList.Builder<PowerLawFit> usualFits = ImmutableList.builder();
+        for (ImmutableIntArray overlay : overlays) {
+            Tally tally = Tally.of(overlay.toArray());
+            for (Scale scale : Scale.values()) {
+                PowerLawFit.usual(scale, tally).ifPresent(usualFits::add);
+            }
+        }
         return new DegreeFit(
-                new AttachmentTheory(rule),
-                n,
+                new AttachmentTheory(growth.rule()),
+                growth.n(),
+                isByProtocol,
                 ImmutableIntArray.copyOf(rising),
-                study(Tally.of(rising), PowerLawStudy.Plan.discrete(samples, seed)));
+                study(Tally.of(rising), plan),
+                usualFits.build());
+    }
+
+    /** The exponents of the single overlays. */
+    Stats usualAlphas(Scale scale) {
+        return Stats.of(usualFits.stream()
+                .filter(fit -> fit.law().scale() == scale)
+                .mapToDouble(PowerLawFit::alpha)
+                .toArray());
+    }
+
+    boolean isHalfGraph() {
+        return Arrays.equals(halfGraph(), degrees.toArray());
     }
 
     /** The power law that fits some degrees best; empty if there are no two different ones. */

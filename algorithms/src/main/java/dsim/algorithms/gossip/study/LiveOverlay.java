@@ -16,8 +16,10 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
+import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
+import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -93,7 +95,7 @@ final class LiveOverlay implements LiveObserver {
                 status(study),
                 summary(study),
                 ImmutableList.of(
-                        new Facts("", "", facts(study)),
+                        new Facts("", "", facts(study, tally)),
                         distribution(tally),
                         new Paragraphs("notes", notes.isEmpty() ? "" : "Notes", ImmutableList.copyOf(notes))),
                 Optional.of(peers()),
@@ -115,7 +117,7 @@ final class LiveOverlay implements LiveObserver {
                 : study.map(PowerLawStudy::verdict).orElse("too few different degrees for a fit");
     }
 
-    private ImmutableList<Fact> facts(Optional<PowerLawStudy> study) {
+    private ImmutableList<Fact> facts(Optional<PowerLawStudy> study, Tally tally) {
         ImmutableList.Builder<Fact> facts = ImmutableList.<Fact>builder()
                 .add(new Fact("seeds", "seeds", listsWithDegrees + " of " + seeds.size() + " sent degrees"))
                 .add(Facts.fact("peers", degrees.size()))
@@ -129,6 +131,8 @@ final class LiveOverlay implements LiveObserver {
                         .<Value>map(
                                 interval -> new Value.Estimate(found.fit().alpha(), interval.low(), interval.high()))
                         .orElseGet(() -> Value.of(found.fit().alpha(), 2)))));
+        PowerLawFit.usual(Scale.CONTINUOUS, tally)
+                .ifPresent(fit -> facts.add(new Fact("alphaUsual", "usual fit", Value.of(fit.alpha(), 2))));
         return facts.build();
     }
 

@@ -1,0 +1,48 @@
+package dsim.reports.chart;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import java.util.DoubleSummaryStatistics;
+import org.jgrapht.Graph;
+import org.jgrapht.alg.drawing.CircularLayoutAlgorithm2D;
+import org.jgrapht.alg.drawing.FRLayoutAlgorithm2D;
+import org.jgrapht.alg.drawing.model.Box2D;
+import org.jgrapht.alg.drawing.model.LayoutModel2D;
+import org.jgrapht.alg.drawing.model.MapLayoutModel2D;
+import org.jgrapht.alg.drawing.model.Point2D;
+
+/** Places the vertices of a graph by the forces of Fruchterman and Reingold. They start on a circle, so no chance is involved. */
+final class GraphLayout {
+
+    private static final int ITERATIONS = 150;
+    private static final double SIDE = 1000;
+
+    /** The ideal length of a link, relative to that of an even spread: short enough to keep the graph off the border. */
+    private static final double LINK_LENGTH = 0.3;
+
+    private GraphLayout() {}
+
+    /** The places, stretched to fill an area. */
+    static <V, E> ImmutableMap<V, Point2D> of(Graph<V, E> graph, Box2D area) {
+        LayoutModel2D<V> model = new MapLayoutModel2D<>(Box2D.of(SIDE, SIDE));
+        new CircularLayoutAlgorithm2D<V, E>(SIDE / 4).layout(graph, model);
+        FRLayoutAlgorithm2D<V, E> forces = new FRLayoutAlgorithm2D<>(ITERATIONS, LINK_LENGTH);
+        forces.setInitializer(model::get);
+        forces.layout(graph, model);
+        ImmutableMap<V, Point2D> places = Maps.toMap(graph.vertexSet(), model::get);
+        DoubleSummaryStatistics x =
+                places.values().stream().mapToDouble(Point2D::getX).summaryStatistics();
+        DoubleSummaryStatistics y =
+                places.values().stream().mapToDouble(Point2D::getY).summaryStatistics();
+        return ImmutableMap.copyOf(Maps.transformValues(
+                places,
+                at -> Point2D.of(
+                        area.getMinX() + area.getWidth() * share(at.getX(), x),
+                        area.getMinY() + area.getHeight() * share(at.getY(), y))));
+    }
+
+    private static double share(double value, DoubleSummaryStatistics range) {
+        double width = range.getMax() - range.getMin();
+        return width < 1 ? 0.5 : (value - range.getMin()) / width;
+    }
+}

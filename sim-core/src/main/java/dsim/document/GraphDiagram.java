@@ -1,0 +1,36 @@
+package dsim.document;
+
+import com.google.common.primitives.ImmutableIntArray;
+import java.util.List;
+
+/**
+ * An undirected graph, such as an overlay. HTML draws it if it is small enough, and {@code export --format overlay} writes it;
+ * other formats leave it out.
+ *
+ * @param title see {@link Section#title}
+ * @param nodes may be a view that creates its elements on demand
+ */
+public record GraphDiagram(String title, List<Node> nodes) implements Section {
+
+    /** What is known of a node. */
+    public enum State {
+        ALIVE,
+        /** Its links are the last ones that it had. */
+        DEAD,
+        /** It belongs to another process, so only some of its links are known. */
+        REMOTE
+    }
+
+    /**
+     * A node.
+     *
+     * @param name unique within the graph
+     * @param neighbours by position; it is enough if one end lists a link
+     */
+    public record Node(String name, State state, ImmutableIntArray neighbours) {}
+
+    @Override
+    public String key() {
+        return "";
+    }
+}
