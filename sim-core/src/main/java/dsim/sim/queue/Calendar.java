@@ -23,10 +23,10 @@ final class Calendar implements BucketRing.Consumer {
      *     {@code dayShift} at most {@link Entry#OFFSET_BITS}
      * @param size the number of pending events
      */
-    Calendar(EventQueue.Slots owner, long nowNanos, int dayShift, int daysBits, int size) {
+    Calendar(long nowNanos, int dayShift, int daysBits, int size) {
         this.days = new BucketRing(dayShift, 1 << daysBits, size);
         this.years = new BucketRing(dayShift + daysBits, 1 << daysBits, 0);
-        this.beyond = new EventHeap(owner);
+        this.beyond = new EventHeap((a, b) -> false); // ties are sorted when their day is opened
         this.size = size;
         this.day = (nowNanos >>> dayShift) - 1;
         this.year = yearOf(day);

@@ -2,15 +2,21 @@ package dsim.sim.queue;
 
 import java.util.Arrays;
 
-/** A 4-ary heap of events in the order of the queue. */
+/** A 4-ary heap of events by time. */
 final class EventHeap {
-    private final EventQueue.Slots owner;
+
+    /** The order of slots that are due at the same time. */
+    interface Ties {
+        boolean before(int a, int b);
+    }
+
+    private final Ties ties;
     private long[] times = new long[16];
     private int[] slots = new int[16];
     private int size;
 
-    EventHeap(EventQueue.Slots owner) {
-        this.owner = owner;
+    EventHeap(Ties ties) {
+        this.ties = ties;
     }
 
     int size() {
@@ -60,7 +66,7 @@ final class EventHeap {
                     first = i;
                 }
             }
-            if (isBefore(time, slot, first)) {
+            if (!isBefore(times[first], slots[first], size)) {
                 break;
             }
             times[hole] = times[first];
@@ -72,7 +78,7 @@ final class EventHeap {
     }
 
     private boolean isBefore(long time, int slot, int other) {
-        return time != times[other] ? time < times[other] : owner.before(slot, slots[other]);
+        return time != times[other] ? time < times[other] : ties.before(slot, slots[other]);
     }
 
     void copyTo(Calendar calendar) {

@@ -77,9 +77,9 @@ public final class EventQueue {
     /** An empty queue at time 0. */
     public EventQueue(Slots owner) {
         this.owner = owner;
-        this.calendar = new Calendar(owner, 0, FIRST_DAY_SHIFT, BucketWidthTuner.daysBits(0), 0);
+        this.calendar = new Calendar(0, FIRST_DAY_SHIFT, BucketWidthTuner.daysBits(0), 0);
         this.bottom = new Bottom(owner);
-        this.late = new EventHeap(owner);
+        this.late = new EventHeap(owner::before);
     }
 
     /** The number of pending events. */
@@ -198,12 +198,12 @@ public final class EventQueue {
 
     /** Moves all events to a new calendar without an open day. */
     private void rebuild(int dayShift) {
-        Calendar next = new Calendar(owner, time, dayShift, BucketWidthTuner.daysBits(size), size);
+        Calendar next = new Calendar(time, dayShift, BucketWidthTuner.daysBits(size), size);
         bottom.copyTo(next);
         late.copyTo(next);
         calendar.moveTo(next);
         calendar = next;
         bottom = new Bottom(owner);
-        late = new EventHeap(owner);
+        late = new EventHeap(owner::before);
     }
 }

@@ -101,9 +101,7 @@ public record Attachment(
     }
 
     private static int[] highestDegrees(KnownPeers known, int count, Rng rng) {
-        int[] byDegree = IntStream.range(0, known.size()).map(known::degree).toArray();
-        Arrays.sort(byDegree);
-        int least = byDegree[byDegree.length - count];
+        int least = known.degreeOfRank(count);
         int[] above = eligible(known, least + 1, Integer.MAX_VALUE);
         int[] chosen = Arrays.copyOf(above, count);
         int[] rest = sample(eligible(known, least, least), count - above.length, rng);
@@ -112,9 +110,11 @@ public record Attachment(
     }
 
     private int[] weightedSample(KnownPeers known, int count, Rng rng) {
-        double[] weights = IntStream.range(0, known.size())
-                .mapToDouble(position -> Math.max(0, known.degree(position) + attractiveness))
-                .toArray();
+        double[] weights = new double[known.size()];
+        for (int position = 0; position < weights.length; position++) {
+            double weight = known.degree(position) + attractiveness;
+            weights[position] = weight > 0 ? weight : 0;
+        }
         int[] chosen = new int[count];
         for (int i = 0; i < count; i++) {
             chosen[i] = weighted(weights, chosen, i, rng);

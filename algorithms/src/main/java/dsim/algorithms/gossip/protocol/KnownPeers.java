@@ -91,6 +91,22 @@ public final class KnownPeers {
         return degrees[position];
     }
 
+    /** The degree of a peer by its rank, from 1 for the highest. Degrees are counted, unless they exceed the number of peers. */
+    int degreeOfRank(int rank) {
+        int[] counts = new int[size + 1];
+        for (int position = 0; position < size; position++) {
+            counts[Math.min(size, degrees[position])]++;
+        }
+        if (counts[size] >= rank) {
+            return Arrays.stream(degrees, 0, size).sorted().toArray()[size - rank];
+        }
+        int degree = size;
+        for (int reaching = counts[size]; reaching < rank; reaching += counts[degree]) {
+            degree--;
+        }
+        return degree;
+    }
+
     /**
      * Removes peers. No list can be added afterwards.
      *

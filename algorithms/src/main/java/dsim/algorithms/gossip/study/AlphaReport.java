@@ -84,8 +84,10 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     }
 
     private static String verdict(DegreeFit fit) {
-if (fit.study().isEmpty() || fit.theory().rule().isTopHalf() && fit.isHalfGraph()) { return "no"; }
-Finding finding = fit.study().get().finding();
+        if (fit.study().isEmpty() || fit.theory().rule().isTopHalf() && fit.isHalfGraph()) {
+            return "no";
+        }
+        Finding finding = fit.study().get().finding();
         return switch (finding) {
             case POWER_LAW -> "yes";
             case NOT_ENOUGH_DATA -> "short\u00a0tail";
