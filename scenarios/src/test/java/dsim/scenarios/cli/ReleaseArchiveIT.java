@@ -60,10 +60,12 @@ class ReleaseArchiveIT {
     }
 
     @Test
-    void loadsItsClassesFromAnArchive() throws IOException, InterruptedException {
+    void loadsItsClassesFromAnArchiveAfterAMove() throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("target/dsim.classlist")), "the build has left out the list of classes");
 
-        String out = sh("DSIM_JAVA_OPTS=-Xlog:class+load dsim --version | grep 'cli.Main source'");
+        // JDK 17 archives no classes of a jar with a blank in its path.
+        String out = sh("dsim --version; cp -R '" + home
+                + "' moved; DSIM_JAVA_OPTS=-Xlog:class+load moved/bin/dsim --version | grep 'cli.Main source'");
 
         assertTrue(out.contains("shared objects file"), out);
     }
