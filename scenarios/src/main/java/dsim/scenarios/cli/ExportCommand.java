@@ -5,6 +5,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import com.google.common.collect.Sets;
+import dsim.document.GraphDiagram;
+import dsim.document.Numbers;
+import dsim.reports.graph.DiagramGraphs;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
@@ -14,6 +17,7 @@ import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.EventFilter;
+import dsim.scenarios.diagram.GraphMl;
 import dsim.scenarios.diagram.PacketCapture;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.diagram.TextExport;
@@ -33,6 +37,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.jgrapht.Graph;
+import org.jgrapht.graph.DefaultEdge;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,6 +51,7 @@ import picocli.CommandLine.Parameters;
 final class ExportCommand implements Callable<Integer> {
 
     private static final String PCAPNG = "pcapng";
+    private static final String OVERLAY = "overlay";
 
     private static final ImmutableMap<String, Function<TextExport, String>> TEXT_FORMATS = ImmutableMap.of(
             "shiviz", TextExport::shiviz,
@@ -67,7 +74,7 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             required = true,
             paramLabel = "FORMAT",
-            description = "shiviz, perfetto, pcapng (Wireshark), mermaid or graphml.")
+            description = "shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, or overlay (its links, as GraphML).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
@@ -109,9 +116,9 @@ final class ExportCommand implements Callable<Integer> {
         Optional<ResultFile> file = out.map(path -> ResultFile.at(console, path));
         if (isCapture && file.isEmpty()) {
             throw new UsageException("--format pcapng writes binary data: name a file with --out");
-        } else if (!isCapture && !TEXT_FORMATS.containsKey(format)) {
+        } else if (!isCapture && !format.equals(OVERLAY) && !TEXT_FORMATS.containsKey(format)) {
             throw new UsageException(
-                    "--format " + format + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml");
+                    "--format " + format + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay");
         }
         long first = from.map(time -> nanos("--from", time)).orElse(0L);
         long last = to.map(time -> nanos("--to", time)).orElse(Long.MAX_VALUE);
@@ -125,7 +132,13 @@ final class ExportCommand implements Callable<Integer> {
                 new ScenarioSource(console),
                 run,
                 new Overrides(ImmutableList.copyOf(set), seed, console.environment()));
-        if (isCapture) {
+        if (format.equals(OVERLAY)) {
+            Graph<String, DefaultEdge> overlay = overlay(named);
+            write(file, GraphMl.write(overlay));
+            console.report("exported " + Numbers.counted(overlay.vertexSet().size(), "live node") + " and "
+                    + Numbers.counted(overlay.edgeSet().size(), "link"));
+            return ExitCode.OK;
+        } else if (isCapture) {
             PacketCapture capture = new PacketCapture(filter);
             byte[] content = capture.file(execute(named, capture).scenario());
             file.orElseThrow().write(content);
@@ -142,9 +155,26 @@ final class ExportCommand implements Callable<Integer> {
             throw new UsageException("--format " + format + ": " + e.getMessage()
                     + "; choose events with --nodes, --types, --from or --to");
         }
-        file.ifPresentOrElse(each -> each.write(content), () -> console.out().print(content));
+        write(file, content);
         console.report("exported " + export.extent());
         return ExitCode.OK;
+    }
+
+    private void write(Optional<ResultFile> file, String content) {
+        file.ifPresentOrElse(each -> each.write(content), () -> console.out().print(content));
+    }
+
+    private Graph<String, DefaultEdge> overlay(NamedRun named) throws IOException {
+        if (from.isPresent() || to.isPresent() || !nodes.isEmpty() || !types.isEmpty()) {
+            throw new UsageException(
+                    "--format overlay writes the whole overlay at the end; for another time, use --set stop.at=TIME");
+        }
+        return execute(named, event -> {}).sections().stream()
+                .filter(GraphDiagram.class::isInstance)
+                .map(section -> DiagramGraphs.alive((GraphDiagram) section))
+                .findFirst()
+                .orElseThrow(() -> new UsageException(
+                        "'" + run + "' has no overlay; --format graphml writes who sent messages to which node"));
     }
 
     private static long nanos(String option, String time) {

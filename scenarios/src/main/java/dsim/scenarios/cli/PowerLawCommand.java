@@ -18,7 +18,9 @@ import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.diagram.GraphMl;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.study.GraphDegrees;
 import dsim.scenarios.study.PowerLawReport;
 import java.util.List;
 import java.util.Optional;
@@ -147,12 +149,25 @@ final class PowerLawCommand implements Callable<Integer> {
         String text = new InputFile(
                         console, file, 256, "expected numbers, or with --counts a value and its count in each line")
                 .text();
+        if (GraphMl.isGraphMl(text)) {
+            return degrees(text);
+        }
         try {
             return counts ? DataText.counts(text, areWhole) : DataText.values(text, areWhole);
         } catch (DataText.MistakesException e) {
             throw new UsageException(
                     file + ": " + Numbers.counted(e.count(), "problem"),
                     String.valueOf(e.getMessage()).lines().collect(ImmutableList.toImmutableList()));
+        }
+    }
+
+    private Tally degrees(String graphMl) {
+        try {
+            GraphDegrees degrees = GraphDegrees.of(GraphMl.read(graphMl));
+            console.report("read " + degrees.summary());
+            return degrees.tally();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(file + ": " + e.getMessage());
         }
     }
 

@@ -104,11 +104,13 @@ class AlphaCommandTest {
         assertTrue(report.startsWith("""
                         Exponent of the gossip overlay
 
-                        Exponent α of the degrees with N peers, with 95 % interval
-                          rule                theory  N = 4  N = 100  degrees
-                          claim for top-half       –    4.8   2 to 3  published
-                          top-half              none      –        –
-                                  builds the half graph: degrees spread evenly from 1 to N − 1, without a tail, as measured
+                          With the rule top-half, the usual fit gives α = 8.40 at N = 4, 9.08 at N = 100. The degrees follow
+                          no power law: they are spread evenly, so α describes only the few highest ones.
+
+                        α by the usual fit, Python's powerlaw.Fit(degrees): mean (standard deviation) of single overlays
+                          rule                N = 4  N = 100
+                          claim for top-half    4.8   2 to 3
+                          top-half             8.40     9.08
                         """), report);
     }
 
@@ -146,7 +148,7 @@ class AlphaCommandTest {
     void rejectsInvalidOptions() {
         assertRefused(
                 "dsim: --rules unifrom: unknown value 'unifrom'. Did you mean 'uniform'?\n", "--rules", "unifrom");
-        assertRefused("dsim: --sizes 2: must be 3 to 20000, not 2.\n", "--sizes", "2");
+        assertRefused("dsim: --sizes 2: must be 3 to 1000000, not 2.\n", "--sizes", "2");
         assertRefused(
                 "dsim: attractiveness (-2.0) must be greater than -links (-2): a peer with that many links would have"
                         + " no weight\n",
