@@ -32,8 +32,8 @@ class PackageRulesTest {
             ImmutableList.of("dsim.random..", "dsim.document.."),
             ImmutableList.of("dsim.actor.."),
             ImmutableList.of("dsim.codec.."),
-            ImmutableList.of("dsim.network..", "dsim.trace.."),
-            ImmutableList.of("dsim.check..", "dsim.fault.."),
+            ImmutableList.of("dsim.network..", "dsim.trace..", "dsim.shape.."),
+            ImmutableList.of("dsim.check..", "dsim.fault..", "dsim.wire.."),
             ImmutableList.of("dsim.algorithm..", "dsim.sim..", "dsim.live.."));
 
     /** The packages that algorithms may use. */

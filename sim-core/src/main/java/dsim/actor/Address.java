@@ -147,4 +147,16 @@ public final class Address implements Comparable<Address> {
     public String toString() {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
     }
+
+    /** @deprecated use {@link #withIndex} */
+    @Deprecated
+    public Address at(int place) {
+        return withIndex(place);
+    }
+
+    /** @deprecated use {@link #index} */
+    @Deprecated
+    public int place() {
+        return index();
+    }
 }

@@ -67,4 +67,16 @@ public interface Context<M, T> {
 
     /** Emits an observation for metrics and checks. It does not affect the run. */
     void emit(Observation observation);
+
+    /** @deprecated use {@link #restoredState} */
+    @Deprecated
+    default Optional<Object> recovered() {
+        return restoredState();
+    }
+
+    /** @deprecated use {@link #emit} */
+    @Deprecated
+    default void note(Fact fact) {
+        emit(fact);
+    }
 }

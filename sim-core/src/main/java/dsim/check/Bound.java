@@ -27,6 +27,12 @@ public final class Bound implements Expectation {
         this.text = text;
     }
 
+    /** @deprecated use the constructor that says how a value is written */
+    @Deprecated
+    public Bound(String name, Metric metric, OptionalDouble least, OptionalDouble most) {
+        this(name, metric, least, most, Double::toString);
+    }
+
     @Override
     public void on(TraceEvent event) {
         metric.on(event);

@@ -19,9 +19,11 @@ public interface Condition extends TraceSink {
 
     /**
      * Explains the present state in a clause that begins with a node or a number, such as {@code "p3 and p7 both lead"}. No full
-     * stop.
+     * stop. Every condition overrides it.
      */
-    String explanation();
+    default String explanation() {
+        return says();
+    }
 
     /** The node that the explanation is about, or {@link TraceEvent#noNode()}. */
     default Address node() {
@@ -141,5 +143,11 @@ public interface Condition extends TraceSink {
                 return node;
             }
         };
+    }
+
+    /** @deprecated use {@link #explanation} */
+    @Deprecated
+    default String says() {
+        throw new IllegalStateException(getClass().getName() + " must override explanation()");
     }
 }

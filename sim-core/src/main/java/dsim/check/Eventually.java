@@ -59,6 +59,12 @@ public final class Eventually implements Expectation {
         }
     }
 
+    /** @deprecated use the constructor with a {@link Trigger} */
+    @Deprecated
+    public Eventually(String name, Condition condition, Optional<Duration> within, Occasion after) {
+        this(name, condition, within, new Trigger(after.word()), Duration.ZERO);
+    }
+
     /** Begins the calm after all events of its first instant. */
     private void beginCalm(long timeNanos) {
         if (!hasBegun && timeNanos > fromNanos) {

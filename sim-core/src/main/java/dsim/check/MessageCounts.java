@@ -1,6 +1,7 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
@@ -113,5 +114,11 @@ public final class MessageCounts implements TraceSink {
     /** The number of copies dropped for each reason. */
     public Measurement droppedByReason() {
         return Measurement.counts(reasons.size(), reasons);
+    }
+
+    /** @deprecated use {@link #sent} and its siblings */
+    @Deprecated
+    public ImmutableSortedMap<String, Metric> metrics() {
+        return CountMetric.allOf(this);
     }
 }

@@ -6,10 +6,13 @@ import dsim.trace.TraceSink;
 import java.util.function.Supplier;
 
 /** A number, or several named numbers, measured from the events of a run. */
-public interface Metric extends TraceSink {
+public interface Metric extends TraceSink, DeprecatedMetricMethods {
 
-    /** The present state. */
-    Measurement measurement();
+    /** The present state. Every metric overrides it. */
+    @SuppressWarnings("deprecation") // unless it overrides the deprecated methods
+    default Measurement measurement() {
+        return new Measurement(samples(), value(), isParted(), parts());
+    }
 
     /**
      * A metric that is computed when it is read, from an aggregate that receives the events itself.

@@ -38,4 +38,16 @@ public record Verdict(
             Optional<TraceEvent> cause) {
         this(name, holds, evaluated, atNanos, node, explanation, cause, ImmutableList.of());
     }
+
+    /** @deprecated use {@link #explanation} */
+    @Deprecated
+    public String says() {
+        return explanation;
+    }
+
+    /** @deprecated use {@link #cause} */
+    @Deprecated
+    public Optional<TraceEvent> during() {
+        return cause;
+    }
 }

@@ -10,7 +10,7 @@ import java.util.Objects;
  *
  * <p>Not thread safe.
  */
-public final class ByteSink {
+public class ByteSink {
 
     private static final int INITIAL_CAPACITY = 64;
     private static final int MAX_CAPACITY = Integer.MAX_VALUE - 8;

@@ -1,7 +1,7 @@
 package dsim.codec;
 
 /** Thrown when received bytes are not a message. The host counts, traces and drops them; the actor is not called. */
-public final class MalformedMessageException extends Exception {
+public class MalformedMessageException extends Exception {
 
     private static final long serialVersionUID = 1;
 

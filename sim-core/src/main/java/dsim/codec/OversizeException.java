@@ -1,7 +1,7 @@
 package dsim.codec;
 
 /** Thrown when a message's frame would exceed the limit of its transport. */
-public final class OversizeException extends IllegalArgumentException {
+public class OversizeException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 

@@ -27,20 +27,23 @@ public final class RecordTransport<M> implements Transport<M> {
     private static final int DATAGRAM_LIMIT = 65_507;
 
     private static final int STREAM_LIMIT = 1 << 20;
+    private static final int LIMIT_MIN = 16;
     private static final Schema ADDRESS = Schema.of(Address.class);
 
     private final Class<M> messages;
     private final Kind kind;
+    private final int limit;
     private final Schema schema;
     private final int protocolId;
 
-    private RecordTransport(Class<M> messages, Kind kind) {
+    private RecordTransport(Class<M> messages, Kind kind, int limit) {
         if (!messages.isRecord() && !(messages.isInterface() && messages.isSealed())) {
             throw new IllegalArgumentException(
                     "a message type must be a sealed interface of records, or a record, not " + messages.getName());
         }
         this.messages = messages;
         this.kind = kind;
+        this.limit = limit;
         this.schema = Schema.of(messages);
         this.protocolId = (int) (Schema.fingerprintOf(schema.signature()) >>> Integer.SIZE);
     }
@@ -52,7 +55,7 @@ public final class RecordTransport<M> implements Transport<M> {
      * @throws IllegalArgumentException if it is neither, or has no {@linkplain Schema#of schema}
      */
     public static <M> RecordTransport<M> datagram(Class<M> messages) {
-        return new RecordTransport<>(messages, Kind.DATAGRAM);
+        return new RecordTransport<>(messages, Kind.DATAGRAM, DATAGRAM_LIMIT);
     }
 
     /**
@@ -62,7 +65,21 @@ public final class RecordTransport<M> implements Transport<M> {
      * @throws IllegalArgumentException if it is neither, or has no {@linkplain Schema#of schema}
      */
     public static <M> RecordTransport<M> stream(Class<M> messages) {
-        return new RecordTransport<>(messages, Kind.STREAM);
+        return new RecordTransport<>(messages, Kind.STREAM, STREAM_LIMIT);
+    }
+
+    /**
+     * This transport with another size of the largest frame.
+     *
+     * @throws IllegalArgumentException if it is below 16 bytes, or above 65,507 for datagrams
+     */
+    public RecordTransport<M> withLimit(int bytes) {
+        int max = kind == Kind.DATAGRAM ? DATAGRAM_LIMIT : Integer.MAX_VALUE;
+        if (bytes < LIMIT_MIN || bytes > max) {
+            throw new IllegalArgumentException(
+                    "the limit of a frame must be " + LIMIT_MIN + " to " + max + " bytes, not " + bytes);
+        }
+        return new RecordTransport<>(messages, kind, bytes);
     }
 
     @Override
@@ -77,7 +94,7 @@ public final class RecordTransport<M> implements Transport<M> {
 
     @Override
     public int frameLimit() {
-        return kind == Kind.DATAGRAM ? DATAGRAM_LIMIT : STREAM_LIMIT;
+        return limit;
     }
 
     @Override
@@ -181,7 +198,10 @@ public final class RecordTransport<M> implements Transport<M> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof RecordTransport<?> that && messages == that.messages && kind == that.kind;
+        return other instanceof RecordTransport<?> that
+                && messages == that.messages
+                && kind == that.kind
+                && limit == that.limit;
     }
 
     @Override

@@ -5,7 +5,8 @@ import dsim.actor.Address;
 import java.util.OptionalLong;
 
 /** The effects of all faults of a run, in the order of the schedule. */
-public record FaultReport(ImmutableList<Line> lines) {
+@SuppressWarnings("deprecation") // variables of the deprecated type can hold it
+public record FaultReport(ImmutableList<Line> lines) implements FaultLedger {
 
     /**
      * The effect of a fault.
@@ -25,7 +26,8 @@ public record FaultReport(ImmutableList<Line> lines) {
             long affected,
             String effect,
             ImmutableList<Address> nodes,
-            ImmutableList<ImmutableList<Address>> parts) {
+            ImmutableList<ImmutableList<Address>> parts)
+            implements FaultLedger.Line {
 
         /** An effect without nodes and parts. */
         public Line(
@@ -38,6 +40,7 @@ public record FaultReport(ImmutableList<Line> lines) {
         }
 
         /** Whether a fault that must have an effect had none. */
+        @Override
         public boolean isIdle() {
             return affected == 0 && !entry.mayBeIdle();
         }
@@ -50,6 +53,7 @@ public record FaultReport(ImmutableList<Line> lines) {
     }
 
     /** Whether a fault that must have an effect had none. Such a run proves nothing. */
+    @Override
     public boolean isVacuous() {
         return lines.stream().anyMatch(Line::isIdle);
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #stop} may be called from any thread, all other methods from one.
  */
-public final class LiveHost implements AutoCloseable {
+public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
 
     private final Seed seed;
     private final LiveTrace trace;

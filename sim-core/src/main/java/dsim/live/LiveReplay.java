@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A recording may be damaged: a step that cannot follow the steps before it is refused. Not thread safe.
  */
-public final class LiveReplay {
+public final class LiveReplay implements DeprecatedReplayMethods {
 
     private final Seed seed;
     private final LiveTrace trace;

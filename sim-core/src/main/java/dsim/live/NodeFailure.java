@@ -14,4 +14,10 @@ public record NodeFailure(String node, long atNanos, Object during, Throwable ca
     public String message() {
         return "the actor of " + node + " threw " + cause + " while it handled " + during;
     }
+
+    /** @deprecated use {@link #message} */
+    @Deprecated
+    public String says() {
+        return message();
+    }
 }

@@ -105,4 +105,10 @@ public record Bandwidth(long bitsPerSecond, long waitNanosMax, boolean isFair) {
         long begins = Math.max(at, free);
         return begins - at > waitNanosMax ? FULL : begins + nanos(bytes);
     }
+
+    /** @deprecated use {@link #of} and {@link #withQueue} */
+    @Deprecated
+    public Bandwidth(long bitsPerSecond, long waitNanosMax) {
+        this(bitsPerSecond, waitNanosMax, false);
+    }
 }

@@ -4,7 +4,7 @@ package dsim.network;
  * The network's answer for one message: when its copies arrive, or why none does. The caller passes the same object for every
  * message.
  */
-public final class DeliveryTimes {
+public class DeliveryTimes {
 
     private int copies;
     private long first;

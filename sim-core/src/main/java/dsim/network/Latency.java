@@ -47,6 +47,11 @@ public sealed interface Latency {
         return new Exponential(nanos(minimum), nanos(mean));
     }
 
+    /** An exponential distribution without a minimum. */
+    static Latency exponential(Duration mean) {
+        return exponential(Duration.ZERO, mean);
+    }
+
     /** Normal. Negative values become 1 ns, so the mean should be several deviations above 0. */
     static Latency normal(Duration mean, Duration deviation) {
         return new Normal(nanos(mean), nanos(deviation));

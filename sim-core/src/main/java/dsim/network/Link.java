@@ -79,4 +79,12 @@ public record Link(Latency latency, Loss loss, double duplicate, Order order, Ba
     public Link withOrder(Order other) {
         return new Link(latency, loss, duplicate, other, bandwidth);
     }
+
+    public Link withLatency(Latency other) {
+        return new Link(other, loss, duplicate, order, bandwidth);
+    }
+
+    public Link withBandwidth(Bandwidth other) {
+        return new Link(latency, loss, duplicate, order, other);
+    }
 }

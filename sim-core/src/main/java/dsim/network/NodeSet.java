@@ -78,4 +78,15 @@ public final class NodeSet {
         }
         return text.append('}').toString();
     }
+
+    /** The number of nodes. */
+    public int size() {
+        return nodes.cardinality();
+    }
+
+    /** @deprecated use {@link #intersects} */
+    @Deprecated
+    public boolean meets(NodeSet other) {
+        return intersects(other);
+    }
 }

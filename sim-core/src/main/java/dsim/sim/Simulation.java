@@ -214,10 +214,16 @@ public final class Simulation {
         return faults.report();
     }
 
+    /** @deprecated use {@link #faultReport} */
+    @Deprecated
+    public FaultReport ledger() {
+        return faultReport();
+    }
+
     private record ActionPlan(long atNanos, Address node, Object message) {}
 
     /** The configuration of a simulation. Nodes keep the order in which they are added. */
-    public static final class Builder {
+    public static final class Builder implements DeprecatedBuilderMethods {
 
         private final Seed seed;
         private final List<SimNode.Plan> nodes = new ArrayList<>();
@@ -227,7 +233,7 @@ public final class Simulation {
         private final List<ActionPlan> actions = new ArrayList<>();
         private final List<TraceSink> sinks = new ArrayList<>();
         private final Map<String, RoleTracker> roles = new LinkedHashMap<>();
-        private Function<StreamKey, Network> network = key -> {
+        private Function<? super StreamKey, Network> network = key -> {
             throw new IllegalStateException("a simulation needs a network");
         };
         private FaultSchedule faults = FaultSchedule.none();
@@ -240,7 +246,7 @@ public final class Simulation {
         }
 
         /** Sets the network, which must have as many nodes as the simulation. Required. */
-        public Builder network(Function<StreamKey, Network> network) {
+        public Builder network(Function<? super StreamKey, Network> network) {
             this.network = network;
             return this;
         }

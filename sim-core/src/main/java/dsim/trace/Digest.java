@@ -202,4 +202,10 @@ public final class Digest implements TraceSink {
             return states.get((int) (event / interval) - 1);
         }
     }
+
+    /** @deprecated use {@link #checkpoints} */
+    @Deprecated
+    public Checkpoints marks() {
+        return checkpoints();
+    }
 }

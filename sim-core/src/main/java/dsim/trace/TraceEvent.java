@@ -54,7 +54,15 @@ public final class TraceEvent {
         /** A fault with a duration ends. Subject: its text. */
         FAULT_END,
         /** A node sends a request to its storage, or receives an answer. Subject: the message. */
-        STORAGE
+        STORAGE;
+
+        /** @deprecated use {@link #OBSERVATION} */
+        @Deprecated
+        public static final Kind NOTE = OBSERVATION;
+
+        /** @deprecated use {@link #DISCONNECT} */
+        @Deprecated
+        public static final Kind GONE = DISCONNECT;
     }
 
     private static final String NO_REASON = "";
@@ -168,5 +176,11 @@ public final class TraceEvent {
     /** A copy that the host does not change. */
     public TraceEvent copy() {
         return new TraceEvent().set(index, kind, timeNanos, node, peer, subject, message, bytes, reason);
+    }
+
+    /** @deprecated use {@link #noNode} */
+    @Deprecated
+    public static Address nobody() {
+        return noNode();
     }
 }

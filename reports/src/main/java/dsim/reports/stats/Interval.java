@@ -7,4 +7,10 @@ public record Interval(double low, double high) {
     public double halfWidth() {
         return (high - low) / 2;
     }
+
+    /** @deprecated use {@link #low} and {@link #high} */
+    @Deprecated
+    public boolean holds(double value) {
+        return low <= value && value <= high;
+    }
 }

@@ -42,6 +42,36 @@ public record PowerLawStudy(
         public Plan withSamples(int count) {
             return new Plan(scale, xMin, count, seed, threads);
         }
+
+        /** @deprecated use the constructor */
+        @Deprecated
+        public static Plan discrete() {
+            return new Plan(Scale.DISCRETE, OptionalDouble.empty(), 1000, Seed.of(1), 1);
+        }
+
+        /** @deprecated use the constructor */
+        @Deprecated
+        public static Plan continuous() {
+            return new Plan(Scale.CONTINUOUS, OptionalDouble.empty(), 1000, Seed.of(1), 1);
+        }
+
+        /** @deprecated use the constructor */
+        @Deprecated
+        public Plan withXMin(double value) {
+            return new Plan(scale, OptionalDouble.of(value), samples, seed, threads);
+        }
+
+        /** @deprecated use the constructor */
+        @Deprecated
+        public Plan withSeed(Seed other) {
+            return new Plan(scale, xMin, samples, other, threads);
+        }
+
+        /** @deprecated use the constructor */
+        @Deprecated
+        public Plan withThreads(int count) {
+            return new Plan(scale, xMin, samples, seed, count);
+        }
     }
 
     /**

@@ -22,4 +22,22 @@ public record StopRule(double halfWidthMax, boolean relative, int runsMax) {
         return runs.n() >= runsMax
                 || (runs.n() >= RUNS_MIN && runs.tInterval(0.95).halfWidth() <= allowed);
     }
+
+    /** @deprecated use the constructor */
+    @Deprecated
+    public static StopRule halfWidth(double halfWidthMax) {
+        return new StopRule(halfWidthMax, false, 1000);
+    }
+
+    /** @deprecated use the constructor */
+    @Deprecated
+    public static StopRule relativeHalfWidth(double shareMax) {
+        return new StopRule(shareMax, true, 1000);
+    }
+
+    /** @deprecated use the constructor */
+    @Deprecated
+    public StopRule withRunsMax(int runs) {
+        return new StopRule(halfWidthMax, relative, runs);
+    }
 }

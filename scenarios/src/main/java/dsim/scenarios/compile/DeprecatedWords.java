@@ -16,11 +16,12 @@ final class DeprecatedWords {
 
     /** Changes the tree. Every value keeps its position in the source. */
     static void replace(Tree.Mapping scenario) {
-        if (scenario.value("nodes").orElse(null) instanceof Tree.Mapping groups) {
-            for (Tree.Mapping.Entry entry : groups.entries().values()) {
-                if (entry.value() instanceof Tree.Mapping group) {
-                    replaceInGroup(group);
-                }
+        scenario.mappingsIn("nodes").values().forEach(DeprecatedWords::replaceInGroup);
+        scenario.mappingsIn("faults").values().forEach(fault -> rename(fault, "double", "duplicate"));
+        for (Tree.Mapping check : scenario.mappingsIn("expect").values()) {
+            if (has(check, "after", "double")) {
+                check.put(
+                        "after", check.keyPlace("after"), new Tree.Leaf(check.valuePlace("after"), "duplicate", false));
             }
         }
     }

@@ -23,9 +23,6 @@ public enum FaultType {
     LOSE("a single message is lost, named as reports name it", "{lose: p1->p2 Election#1}"),
     DELAY("a single message takes longer", "{delay: {message: p1->p2 Election#1, by: 300ms}}");
 
-    /** An earlier name of {@link #DUPLICATE}, still accepted. */
-    static final String DOUBLE = "double";
-
     private final String doc;
     private final String example;
 

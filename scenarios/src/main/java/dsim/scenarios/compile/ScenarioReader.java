@@ -17,6 +17,7 @@ import dsim.scenarios.yaml.TreePath;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Compiles scenarios. Reports all errors at once instead of throwing exceptions. Immutable. */
 public final class ScenarioReader {
@@ -63,9 +64,15 @@ public final class ScenarioReader {
      * @param file the file name, such as {@code bully-leader-crash.yaml}
      */
     public ParseResult read(String file, ResourceLoader files, Overrides overrides) {
+        return read(file, files, overrides, UnaryOperator.identity());
+    }
+
+    /** As {@link #read(String, ResourceLoader, Overrides)}, with an edit of the merged files and overrides. */
+    public ParseResult read(String file, ResourceLoader files, Overrides overrides, UnaryOperator<Tree.Mapping> edit) {
         Diagnostics diagnostics = new Diagnostics();
         return new ScenarioTree(files, diagnostics)
                 .of(file, overrides)
+                .map(edit)
                 .map(tree -> compile(nameOf(file), tree, files, diagnostics))
                 .orElseGet(() -> ParseResult.broken(diagnostics));
     }

@@ -65,6 +65,12 @@ public final class ScenarioRun {
         return new ScenarioRun(scenario, true, listeners).execute();
     }
 
+    /** @deprecated use {@link Scenario#parse} to make the scenario */
+    @Deprecated
+    public static RunResult of(dsim.scenarios.Scenario scenario, TraceSink... listeners) {
+        return of(scenario.current(), listeners);
+    }
+
     /** Runs a scenario for its checks and metrics alone: the result lacks what only a report of this run would show. */
     public static RunResult evaluate(Scenario scenario, TraceSink... listeners) {
         return new ScenarioRun(scenario, false, listeners).execute();

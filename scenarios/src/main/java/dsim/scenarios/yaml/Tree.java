@@ -1,6 +1,7 @@
 package dsim.scenarios.yaml;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -105,6 +106,19 @@ public sealed interface Tree {
         /** The text of a key's value, if that is a scalar. */
         public Optional<String> text(String key) {
             return value(key).filter(Leaf.class::isInstance).map(leaf -> ((Leaf) leaf).text());
+        }
+
+        /** The mappings directly within a key's value: by their keys, or by their indexes in a list. */
+        public Map<String, Mapping> mappingsIn(String key) {
+            Tree section = value(key).orElse(null);
+            Map<String, Tree> parts = new LinkedHashMap<>();
+            if (section instanceof Mapping mapping) {
+                mapping.entries.forEach((name, entry) -> parts.put(name, entry.value()));
+            } else if (section instanceof Listing list) {
+                list.items().forEach(item -> parts.put(Integer.toString(parts.size()), item));
+            }
+            parts.values().removeIf(part -> !(part instanceof Mapping));
+            return Maps.transformValues(parts, part -> (Mapping) part);
         }
 
         /** The position of a key, or of the mapping if it lacks the key. */

@@ -1,0 +1,5 @@
+/** Deprecated names that forward to {@link dsim.codec}. */
+@NullMarked
+package dsim.wire;
+
+import org.jspecify.annotations.NullMarked;
