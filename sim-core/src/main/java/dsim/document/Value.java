@@ -2,7 +2,9 @@ package dsim.document;
 
 import com.google.common.collect.ImmutableMap;
 import java.math.BigInteger;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A value of a fact or of a table cell. Printers for people round it; JSON and CSV keep all digits. */
 public sealed interface Value
@@ -14,6 +16,7 @@ public sealed interface Value
                 Value.Total,
                 Value.Check,
                 Value.Rows,
+                Value.Fields,
                 Status,
                 Command {
 
@@ -65,6 +68,20 @@ public sealed interface Value
 
     /** A table as a part of a fact, in JSON only: a list with an object for each row. */
     record Rows(Table table) implements Value {}
+
+    /**
+     * Further fields of a report's JSON object, in no other format. They are merged into it, objects by key and lists by position, and
+     * replace nothing.
+     *
+     * @param members computes maps, lists, strings, numbers, booleans and optionals
+     */
+    record Fields(Supplier<Map<String, ?>> members) implements Value {
+
+        /** A section that contains nothing else. */
+        public Section asSection() {
+            return Facts.of("", "", new Facts.Fact("", "", this));
+        }
+    }
 
     /** Whether a check passed. In JSON true or false. */
     record Check(boolean isPassed) implements Value {}

@@ -33,10 +33,10 @@ final class LiveDetector implements LiveObserver {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private static final class Opportunity {
-        private final long atNanos;
-        private final Cycle cycle;
-        private Optional<CycleEnded> end = Optional.empty();
+    static final class Opportunity {
+        final long atNanos;
+        final Cycle cycle;
+        Optional<CycleEnded> end = Optional.empty();
 
         private Opportunity(long atNanos, Cycle cycle) {
             this.atNanos = atNanos;
@@ -49,6 +49,7 @@ final class LiveDetector implements LiveObserver {
     private final List<Opportunity> opportunities = new ArrayList<>();
     private final Map<ImmutableList<Currency>, Opportunity> open = new LinkedHashMap<>();
     private final LongSummaryStatistics reactionNanos = new LongSummaryStatistics();
+    private final QuoteCount quotes = new QuoteCount();
     private long eventAtNanos;
     private boolean hasQuotes;
     private boolean isLimited;
@@ -61,6 +62,7 @@ final class LiveDetector implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
+        quotes.on(event);
         if (event.kind() == TraceEvent.Kind.DELIVER
                 || event.kind() == TraceEvent.Kind.TIMER
                 || event.kind() == TraceEvent.Kind.ACTION) {
@@ -145,7 +147,8 @@ final class LiveDetector implements LiveObserver {
                         reaction("reactionMean", "mean reaction time", reactionNanos.getAverage()),
                         reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
                 found.build(),
-                steps.build());
+                steps.build(),
+                DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
     }
 
     /** The time from the arrival of a datagram to the report. */

@@ -93,13 +93,13 @@ final class LiveBully implements LiveObserver {
 
         public static Identity parse(String text) {
             Matcher parts = SYNTAX.matcher(text);
-            if (!parts.matches()
-                    || Integer.parseInt(parts.group(1)) < 1
-                    || Integer.parseInt(parts.group(1)) > MOST_DAYS) {
+            if (!parts.matches() || Integer.parseInt(parts.group(1)) > MOST_DAYS) {
                 throw new IllegalArgumentException(
                         "expected DAYS,SU-ID with 1 to 365 days and seven digits, such as 20,1234567");
             }
-            return new Identity(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)));
+            long days = Long.parseLong(parts.group(1));
+            // a GCD does not accept 0: on a birthday, the next one counts
+            return new Identity(days == 0 ? MOST_DAYS : days, Long.parseLong(parts.group(2)));
         }
 
         Identity next(int position) {

@@ -55,6 +55,7 @@ public final class JsonPrinter {
         if (!document.next().isEmpty()) {
             object.put("next", document.next().stream().map(Object::toString).toList());
         }
+        FurtherFields.addTo(object, document);
         return ImmutableMap.copyOf(object);
     }
 

@@ -6,7 +6,11 @@ import org.apache.commons.math3.stat.regression.SimpleRegression;
 /** Estimates how a quantity scales with the size of a system. */
 public final class Growth {
 
-    private Growth() {}
+    private final SimpleRegression line;
+
+    private Growth(SimpleRegression line) {
+        this.line = line;
+    }
 
     /**
      * The exponent b of y = c x<sup>b</sup>, by linear regression of ln y on ln x.
@@ -16,6 +20,11 @@ public final class Growth {
      * @throws IllegalArgumentException if there are fewer sizes, the lengths differ, or a number is not positive
      */
     public static double exponent(double[] x, double[] y) {
+        return power(x, y).slope();
+    }
+
+    /** The fit behind {@link #exponent}. */
+    public static Growth power(double[] x, double[] y) {
         if (x.length != y.length || Arrays.stream(x).distinct().count() < 2) {
             throw new IllegalArgumentException(
                     "a growth fit needs at least 2 sizes with a value each, not " + x.length + " and " + y.length);
@@ -27,6 +36,17 @@ public final class Growth {
             }
             line.addData(StrictMath.log(x[i]), StrictMath.log(y[i]));
         }
+        return new Growth(line);
+    }
+
+    /** The exponent. */
+    public double slope() {
         return line.getSlope();
+    }
+
+    /** Student's interval of the exponent; needs at least 3 points. */
+    public Interval slopeInterval(double level) {
+        double half = Summary.studentT(line.getN() - 2.0, level) * line.getSlopeStdErr();
+        return new Interval(slope() - half, slope() + half);
     }
 }

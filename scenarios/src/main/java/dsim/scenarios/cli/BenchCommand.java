@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -223,13 +225,23 @@ final class BenchCommand implements Callable<Integer> {
 
     private static ImmutableMap<String, Object> json(Bench.Result result) {
         return ImmutableMap.of(
-                "workload", result.workload().word(),
-                "size", result.size(),
-                "operation", result.workload().operation(),
-                "engines",
+                "workload",
+                result.workload().word(),
+                "size",
+                result.size(),
+                "operation",
+                result.workload().operation(),
+                "nanosPerOperation",
+                byEngine(result.samples().keySet().stream(), engine -> result.median(engine, Sample::nanos)),
+                "ratio",
+                byEngine(
                         result.samples().keySet().stream()
-                                .map(engine -> json(result, engine))
-                                .collect(ImmutableList.toImmutableList()));
+                                .filter(engine -> result.hasBaseline() && engine != Engine.BASELINE),
+                        result::ratio),
+                "engines",
+                result.samples().keySet().stream()
+                        .map(engine -> json(result, engine))
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     private static ImmutableMap<String, Object> json(Bench.Result result, Engine engine) {
@@ -245,5 +257,10 @@ final class BenchCommand implements Callable<Integer> {
                     .put("ratios", result.ratios(engine).boxed().collect(ImmutableList.toImmutableList()));
         }
         return json.buildOrThrow();
+    }
+
+    /** A deprecated field: one number of each engine. */
+    private static ImmutableMap<String, Double> byEngine(Stream<Engine> engines, Function<Engine, Double> number) {
+        return engines.collect(ImmutableMap.toImmutableMap(Engine::word, number));
     }
 }

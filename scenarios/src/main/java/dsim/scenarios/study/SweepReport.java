@@ -51,10 +51,10 @@ import java.util.stream.Stream;
 public final class SweepReport {
 
     /** The confidence level of all intervals. */
-    private static final double LEVEL = 0.95;
+    static final double LEVEL = 0.95;
 
-    private static final int BOOTSTRAP_SAMPLES = 1000;
-    private static final Seed BOOTSTRAP_SEED = Seed.of(1);
+    static final int BOOTSTRAP_SAMPLES = 1000;
+    static final Seed BOOTSTRAP_SEED = Seed.of(1);
 
     /** The maximum number of lines in a chart. */
     private static final int LINES_MAX = 6;
@@ -74,8 +74,7 @@ public final class SweepReport {
      *
      * @param values the values of each metric, in the order of the seeds; without infinite ones
      */
-    private record Point(
-            SweepPoint point, ImmutableList<RunSummary> runs, ImmutableSortedMap<String, double[]> values) {
+    record Point(SweepPoint point, ImmutableList<RunSummary> runs, ImmutableSortedMap<String, double[]> values) {
 
         static Point of(SweepPoint point, ImmutableList<RunSummary> runs) {
             Map<String, ImmutableDoubleArray.Builder> values = new HashMap<>();
@@ -192,7 +191,8 @@ public final class SweepReport {
         if (result.runs().size() > 1 && result.runs().get(0).size() > 1) {
             sections.add(differences());
         }
-        sections.add(failures(), statistics()).addAll(charts());
+        sections.add(failures(), statistics(), DeprecatedFields.of(points, shown))
+                .addAll(charts());
         sections.add(new Paragraphs(
                 "notes",
                 "Notes",

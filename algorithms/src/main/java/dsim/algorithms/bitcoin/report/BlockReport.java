@@ -131,12 +131,14 @@ final class BlockReport {
         sections.add(blockFacts());
         transactions(sections);
         sections.add(rules(tampered)).addAll(source);
+        String summary = validation.isValid()
+                ? tampered.map(this::verdict).orElseGet(() -> "the block is valid" + unchecked(validation))
+                : "nodes reject this block: " + first(validation);
+        sections.add(new DeprecatedFields(network(), coins).ofBlock(block, validation, tampered, next, summary));
         return new Document(
                 title(),
                 validation.isValid() ? (tampered.isPresent() ? Status.NONE : Status.PASS) : Status.FAIL,
-                validation.isValid()
-                        ? tampered.map(this::verdict).orElseGet(() -> "the block is valid" + unchecked(validation))
-                        : "nodes reject this block: " + first(validation),
+                summary,
                 sections.build(),
                 Optional.empty(),
                 ImmutableList.of());
@@ -328,13 +330,16 @@ final class BlockReport {
 
     // ---- the block
 
+    static String coinbaseText(Block block) {
+        return block.transactions().isEmpty() || !block.transactions().get(0).isCoinbase()
+                ? ""
+                : CoinbaseScript.textOf(
+                        block.transactions().get(0).inputs().get(0).script());
+    }
+
     private Section blockFacts() {
         BlockHeader header = block.header();
-        String text =
-                block.transactions().isEmpty() || !block.transactions().get(0).isCoinbase()
-                        ? ""
-                        : CoinbaseScript.textOf(
-                                block.transactions().get(0).inputs().get(0).script());
+        String text = coinbaseText(block);
         return Facts.of(
                 "block",
                 "Original block",

@@ -52,6 +52,7 @@ public final class FetchReport implements LiveObserver {
             Column.words("hash", ""),
             Column.words("reject", ""),
             Column.below("sentence", "details"));
+    private final List<ImmutableMap<String, ?>> deprecatedReactions = new ArrayList<>();
     private Optional<Fetched> fetched = Optional.empty();
     private boolean isDone;
 
@@ -69,6 +70,7 @@ public final class FetchReport implements LiveObserver {
         } else if (event.subject() instanceof Fetched block) {
             fetched = Optional.of(block);
         } else if (event.subject() instanceof PeerReacted reacted) {
+            deprecatedReactions.add(DeprecatedFields.reaction(reacted));
             reactions.row(
                     reacted.peer(),
                     reacted.offer(),
@@ -77,6 +79,7 @@ public final class FetchReport implements LiveObserver {
                     reacted.reject().map(reject -> Value.of(reject.reason())).orElse(Value.NONE),
                     BitcoinNarration.reaction(reacted));
         } else if (event.subject() instanceof SubmissionFailed failed) {
+            deprecatedReactions.add(ImmutableMap.of("failure", failed.failure().word()));
             reactions.row(failed.peer(), failed.offer(), "not-submitted", Value.NONE, Value.NONE, failed.sentence());
         } else if (event.subject() instanceof Done) {
             isDone = true;
@@ -108,13 +111,19 @@ public final class FetchReport implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
+        Section deprecated = DeprecatedFields.ofPeers(fetched.isPresent(), deprecatedReactions);
         return failures.isEmpty()
-                ? ImmutableList.of()
-                : ImmutableList.of(Table.of("failed-peers", "Failed peers", failures)
-                        .words("peer", "peer", PeerFailed::peer)
-                        .words("failure", "failure", failed -> failed.failure().word())
-                        .with(Column.below("sentence", "details"), PeerFailed::sentence)
-                        .build());
+                ? ImmutableList.of(deprecated)
+                : ImmutableList.of(
+                        Table.of("failed-peers", "Failed peers", failures)
+                                .words("peer", "peer", PeerFailed::peer)
+                                .words(
+                                        "failure",
+                                        "failure",
+                                        failed -> failed.failure().word())
+                                .with(Column.below("sentence", "details"), PeerFailed::sentence)
+                                .build(),
+                        deprecated);
     }
 
     private ChainContext context(Fetched block) {

@@ -49,7 +49,7 @@ public final class Payee {
     }
 
     /** The address of a public key's hash. */
-    static String addressOfKey(ByteString key, BitcoinNetwork network) {
+    public static String addressOfKey(ByteString key, BitcoinNetwork network) {
         return base58(network.addresses().keyHash(), Digests.hash160(key));
     }
 

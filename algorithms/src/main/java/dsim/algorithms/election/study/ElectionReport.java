@@ -42,7 +42,7 @@ record ElectionReport(ImmutableList<Row> rows) {
     private static final double LEVEL = 0.95;
 
     /** With fewer nodes the lower-order terms bend the curve. */
-    private static final int FITTED_FROM = 16;
+    static final int FITTED_FROM = 16;
 
     /**
      * An election and its cost.
@@ -249,7 +249,7 @@ record ElectionReport(ImmutableList<Row> rows) {
                         "Messages of one election, mean",
                         ClosedForms::mean,
                         group -> group.mean().map(Summary::mean).orElse(Double.NaN)));
-        sections.add(situations());
+        sections.add(situations(), DeprecatedFields.of(rows));
         if (!wrong.isEmpty()) {
             sections.add(new Paragraphs(
                     "wrong",

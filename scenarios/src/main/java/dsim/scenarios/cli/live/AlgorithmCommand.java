@@ -245,6 +245,8 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             RunReport report =
                     new RunReport(result).sections(observer.sections()).wallMillis(wallMillis);
+            report.fact(new Fact("file", "", value(OFFLINE)));
+            report.fact(new Fact("malformedDatagrams", "", messages.malformed()));
             if (messages.malformed() > 0) {
                 report.fact(new Fact("malformed", "not messages", messages.malformed()));
             }
