@@ -1,6 +1,5 @@
 package dsim.algorithms.gcd;
 
-import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Param;
 import dsim.algorithms.gcd.MessageFormat.Announcing;
 import dsim.algorithms.gcd.MessageFormat.Answering;
@@ -10,16 +9,16 @@ import java.util.Optional;
 /** Single verbs and shapes that replace those of a {@link Dialect}. A shape given here is used with every peer. */
 public record DialectOverrides(
         @Param(value = "verb of a request to the GCD", hidden = true)
-        Optional<String> joinVerb,
+        Optional<Verb> joinVerb,
 
-        @Param(value = "verb of a greeting", hidden = true) Optional<String> helloVerb,
-        @Param(value = "verb of an election", hidden = true) Optional<String> electionVerb,
-        @Param(value = "verb of an answer", hidden = true) Optional<String> okVerb,
+        @Param(value = "verb of a greeting", hidden = true) Optional<Verb> helloVerb,
+        @Param(value = "verb of an election", hidden = true) Optional<Verb> electionVerb,
+        @Param(value = "verb of an answer", hidden = true) Optional<Verb> okVerb,
 
         @Param(value = "verb of an announcement", hidden = true)
-        Optional<String> coordinatorVerb,
+        Optional<Verb> coordinatorVerb,
 
-        @Param(value = "verb of a probe", hidden = true) Optional<String> probeVerb,
+        @Param(value = "verb of a probe", hidden = true) Optional<Verb> probeVerb,
 
         @Param(value = "shape of an election", hidden = true)
         Optional<Asking> asking,
@@ -40,17 +39,16 @@ public record DialectOverrides(
             Optional.empty(),
             Optional.empty());
 
-    private static final int VERB_LENGTH_MAX = 40;
+    /** The first word of a message. */
+    public record Verb(String text) {
 
-    public DialectOverrides {
-        ImmutableList.of(joinVerb, helloVerb, electionVerb, okVerb, coordinatorVerb, probeVerb)
-                .forEach(verb -> verb.ifPresent(DialectOverrides::check));
-    }
+        private static final int LENGTH_MAX = 40;
 
-    private static void check(String verb) {
-        if (verb.isBlank() || verb.length() > VERB_LENGTH_MAX) {
-            throw new IllegalArgumentException(
-                    "a verb has 1 to " + VERB_LENGTH_MAX + " characters, not '" + verb + "'");
+        public static Verb parse(String text) {
+            if (text.isBlank() || text.length() > LENGTH_MAX) {
+                throw new IllegalArgumentException("a verb has 1 to " + LENGTH_MAX + " characters, not '" + text + "'");
+            }
+            return new Verb(text);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dsim.algorithms.gcd;
 
 import dsim.algorithm.Param;
+import dsim.algorithms.gcd.DialectOverrides.Verb;
 import java.util.Optional;
 
 /** Verbs and shapes of the messages that a node sends. It understands those of all dialects. */
@@ -19,27 +20,27 @@ public record MessageFormat(
     }
 
     String join() {
-        return overrides.joinVerb().orElse(dialect.join);
+        return overrides.joinVerb().map(Verb::text).orElse(dialect.join);
     }
 
     String hello() {
-        return overrides.helloVerb().orElse(dialect.hello);
+        return overrides.helloVerb().map(Verb::text).orElse(dialect.hello);
     }
 
     String election() {
-        return overrides.electionVerb().orElse(dialect.election);
+        return overrides.electionVerb().map(Verb::text).orElse(dialect.election);
     }
 
     String ok() {
-        return overrides.okVerb().orElse(dialect.ok);
+        return overrides.okVerb().map(Verb::text).orElse(dialect.ok);
     }
 
     String coordinator() {
-        return overrides.coordinatorVerb().orElse(dialect.coordinator);
+        return overrides.coordinatorVerb().map(Verb::text).orElse(dialect.coordinator);
     }
 
     String probe() {
-        return overrides.probeVerb().orElse("PROBE");
+        return overrides.probeVerb().map(Verb::text).orElse("PROBE");
     }
 
     /** The shape of an election to a peer, whose own shape may be known. */

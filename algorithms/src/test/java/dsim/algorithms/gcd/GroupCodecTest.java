@@ -266,4 +266,31 @@ class GroupCodecTest {
             assertThrows(MalformedMessageException.class, () -> heard(peer(Dialect.F22), nonsense));
         }
     }
+
+    @Test
+    void sendsAGivenVerbAndShapeWhateverThePeerUses() {
+        DialectOverrides overrides = new DialectOverrides(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(DialectOverrides.Verb.parse("VOTE")),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(MessageFormat.Asking.BARE),
+                Optional.empty(),
+                Optional.empty());
+        ByteSink out = new ByteSink();
+
+        GroupTransport.peer(new MessageFormat(Dialect.F24, 4, overrides))
+                .codec(SELF)
+                .encode(
+                        new Election(
+                                Optional.of(A),
+                                Optional.of(B),
+                                ImmutableMap.of(),
+                                Optional.of(MessageFormat.Asking.TRIPLE)),
+                        out);
+
+        assertEquals("80049508000000000000008c04564f5445942e", hex(out)); // pickle.dumps('VOTE', 4)
+    }
 }

@@ -2,8 +2,11 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.Algorithm;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
+import java.util.Set;
 
 /** Replaces the deprecated words of a scenario before it is read, so that the formats know the current words only. */
 final class DeprecatedWords {
@@ -11,6 +14,7 @@ final class DeprecatedWords {
     private static final ImmutableSet<String> WITH_DIALECT =
             ImmutableSet.of("gcd", "gcd-member", "gcd-client", "gcd-bully", "gcd-nonsense");
     private static final ImmutableList<String> SHAPES = ImmutableList.of("asking", "answering", "announcing");
+    private static final ImmutableSet<String> BITCOIN = ImmutableSet.of("bitcoin-client", "bitcoin-peer");
 
     private DeprecatedWords() {}
 
@@ -52,5 +56,14 @@ final class DeprecatedWords {
                     mapping.value(deprecated).orElseThrow());
         }
         mapping.remove(deprecated);
+    }
+
+    /** Further algorithms whose checks and metrics a scenario of these algorithms may name. */
+    static ImmutableList<Algorithm<?, ?, ?>> sharingNames(Set<Algorithm<?, ?, ?>> running, AlgorithmRegistry registry) {
+        return running.stream().anyMatch(algorithm -> BITCOIN.contains(algorithm.name()))
+                ? BITCOIN.stream()
+                        .flatMap(name -> registry.algorithm(name).stream())
+                        .collect(ImmutableList.toImmutableList())
+                : ImmutableList.of();
     }
 }

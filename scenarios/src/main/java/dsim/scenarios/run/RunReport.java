@@ -150,6 +150,7 @@ public final class RunReport {
         result.sections().stream().filter(each -> !isTopology(each)).forEach(all::add);
         all.addAll(sections);
         all.add(metrics());
+        all.add(DeprecatedFields.of(result));
         charts.stream().filter(Chart.class::isInstance).forEach(all::add);
         if (world == World.SIMULATED) {
             all.add(new Paragraphs("theory", "Theory", result.theory()));

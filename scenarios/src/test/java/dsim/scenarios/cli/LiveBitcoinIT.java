@@ -148,4 +148,15 @@ class LiveBitcoinIT {
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertTrue(said.complaints().contains(sentence), said.err());
     }
+
+    @Test
+    void tracesMessagesOnRequest() throws Exception {
+        serving(ImmutableMap.of("short-chain", "10"), node -> {
+            Shell.Said said = live(node + " --height 5 --trace --json");
+
+            assertEquals(5, json(said).get("height").asInt());
+            assertEquals(0, json(said).get("failed-peers").size());
+            assertTrue(said.err().matches("(?s).*> version: .*< verack\\R.*> getdata: .*< block: .*"), said.err());
+        });
+    }
 }

@@ -28,7 +28,7 @@ public final class Elections implements AlgorithmProvider {
             @Param(
                     value = "number of starters tried for n >  " + ALL_UP_TO + ", or all",
                     byDefault = "5",
-                    min = "2",
+                    min = "1",
                     absent = "all")
             OptionalInt initiators,
 
@@ -48,7 +48,7 @@ public final class Elections implements AlgorithmProvider {
         private ImmutableList<Integer> starters(int n) {
             int count = n <= ALL_UP_TO ? n : Math.min(n, initiators.orElse(n));
             return IntStream.range(0, count)
-                    .mapToObj(k -> 1 + (int) ((n - 1L) * k / (count - 1)))
+                    .mapToObj(k -> 1 + (int) ((n - 1L) * k / Math.max(1, count - 1)))
                     .collect(ImmutableList.toImmutableList());
         }
 

@@ -119,7 +119,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 .toArray();
     }
 
-    private static String claim(int n) {
+    static String claim(int n) {
         return n <= 4 ? "4.8" : n <= 20 ? "3 to 4.8" : "2 to 3";
     }
 
@@ -272,7 +272,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));
         sections.add(verdicts()).addAll(AlphaCharts.againstSize(this)).add(quality());
         rules().forEach(rule -> AlphaCharts.degrees(largest(rule)).ifPresent(sections::add));
-        sections.add(tallies());
+        sections.add(tallies(), DeprecatedFields.of(fits));
         sections.add(new Paragraphs(
                 "notes",
                 "Notes",

@@ -68,6 +68,8 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
     private final ModeOptions<C, O> options;
     private final LiveOptions live = new LiveOptions();
     private final ReportOptions files = new ReportOptions();
+    private final OptionSpec trace =
+            OptionSpec.builder("--trace").type(boolean.class).hidden(true).build();
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
 
     private AlgorithmCommand(Console console, Algorithm<C, M, ?> algorithm, LiveMode<C, M, O> mode) {
@@ -94,6 +96,9 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         this.options = new ModeOptions<>(
                 console, algorithm, mode, spec, common.optionsMap().keySet());
         spec.addMixin("common", common);
+        if (spec.findOption(trace.longestName()) == null) {
+            spec.addOption(trace);
+        }
     }
 
     public static <C extends Record, M, O extends Record> CommandLine of(
@@ -156,6 +161,9 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
                         plan, console.algorithms(), main.addresses().get(0).host(), request.apply(config)));
         storage(further)
                 .ifPresent(storage -> session.storage(main.addresses().get(0).host(), storage));
+        if (spec.commandLine().getParseResult().hasMatchedOption(trace)) {
+            session.trace();
+        }
         return session.observer(observer).run(listening(plan, main, config, given), live.atMost());
     }
 

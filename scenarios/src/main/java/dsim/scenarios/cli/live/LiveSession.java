@@ -83,8 +83,13 @@ final class LiveSession {
 
     /** Replaces the storage of a node. */
     LiveSession storage(String node, Storage<?> storage) {
-        setup = run -> run.store(node, storage);
+        setup = setup.andThen(run -> run.store(node, storage));
         return this;
+    }
+
+    /** Prints every message. */
+    void trace() {
+        setup = setup.andThen(run -> run.listener(new MessageTrace(files.isJson() ? console.err() : console.out())));
     }
 
     /**
