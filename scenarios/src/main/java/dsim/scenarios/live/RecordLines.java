@@ -1,5 +1,6 @@
 package dsim.scenarios.live;
 
+import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.yaml.TextFile;
@@ -17,6 +18,10 @@ final class RecordLines {
     private final Reader text;
     private final char[] buffer = new char[1 << 16];
     private final LineHash hash = new LineHash();
+
+    /** Of the lines printed again, so that other spacing within them does not count. */
+    private final LineHash hashOfValues = new LineHash();
+
     private int from;
     private int to;
     private int number;
@@ -34,9 +39,8 @@ final class RecordLines {
     }
 
     /** Reads the first line, which is required. */
-    String first() throws BrokenRecordException, IOException {
-        return line().filter(line -> !lacksEnd || line.endsWith("}}"))
-                .orElseThrow(() -> new BrokenRecordException("the first line is incomplete"));
+    Map<?, ?> first() throws BrokenRecordException, IOException {
+        return next().orElseThrow(() -> new BrokenRecordException("the first line is incomplete"));
     }
 
     /** Reads the next line; empty if it is missing or incomplete. */
@@ -46,7 +50,9 @@ final class RecordLines {
             return Optional.empty();
         }
         try {
-            return Optional.of(JsonReader.object(line.get()));
+            Map<?, ?> object = JsonReader.object(line.get());
+            hashOfValues.add(JsonPrinter.line(object));
+            return Optional.of(object);
         } catch (BrokenRecordException e) {
             if (lacksEnd) {
                 isTorn = true;
@@ -100,7 +106,7 @@ final class RecordLines {
 
     /** Whether the last line carries the hash of all lines. */
     boolean areIntact(Map<?, ?> last, boolean isHashRequired) {
-        return hash.isIn(last, isHashRequired);
+        return hash.isIn(last, isHashRequired) || hashOfValues.isIn(last, isHashRequired);
     }
 
     /** A sentence on where the recording is truncated. */

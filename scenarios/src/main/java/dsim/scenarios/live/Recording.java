@@ -33,8 +33,7 @@ public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Addre
                 .buildOrThrow();
     }
 
-    static Recording parse(String line, Build reader) throws BrokenRecordException {
-        Map<?, ?> object = JsonReader.object(line);
+    static Recording parse(Map<?, ?> object, Build reader) throws BrokenRecordException {
         Origin origin = Origin.parse(object, FORMAT);
         origin.requireReadableBy(reader);
         if (!(object.get("nodes") instanceof Map<?, ?> nodes)) {

@@ -166,6 +166,7 @@ class StoredFilesTest {
                 text -> text.replace("\n", "\r\n"),
                 text -> "\ufeff" + text,
                 String::stripTrailing,
+                text -> text.replace(",\"does\"", ", \"does\""),
                 text -> text + "\n\n",
                 text -> text.replace("\n  ", "\n\t"),
                 text -> "\ufeff" + text.strip().replace("\n", " \r\n"));

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipFile;
 
 /** Identifies a build of the program by a hash of the checksums of its files. Distinguishes builds of the same version. */
 public final class CodeFingerprint {
@@ -60,11 +62,19 @@ public final class CodeFingerprint {
     private static long checksum(Path file, ByteBuffer buffer) throws IOException {
         CRC32 checksum = new CRC32();
         try (FileChannel content = FileChannel.open(file)) {
+            content.position(file.toString().endsWith(".jar") ? directoryOffset(content) : 0);
             while (content.read(buffer.clear()) >= 0) {
                 checksum.update(buffer.flip());
             }
         }
         return checksum.getValue();
+    }
+
+    /** Where the directory of a jar begins, which has the checksums of all entries; 0 if the jar has an unusual end. */
+    private static long directoryOffset(FileChannel jar) throws IOException {
+        ByteBuffer end = ByteBuffer.allocate(ZipFile.ENDHDR).order(ByteOrder.LITTLE_ENDIAN);
+        jar.read(end, Math.max(0, jar.size() - ZipFile.ENDHDR));
+        return end.getInt(0) == ZipFile.ENDSIG ? Math.max(0, end.getInt(ZipFile.ENDOFF)) : 0;
     }
 
     /** The jars and folders that this program and its algorithms run from, the program first. */

@@ -46,7 +46,15 @@ public record Divergence(Origin origin, String digest, Optional<Results> stored,
                 table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
                 table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
                 table(now, "comparedFaults", "Faults", key -> key.field().equals(Results.FAULTS)),
-                table(now, "comparedMetrics", "Metrics", key -> key.field().equals(Results.METRICS)));
+                metrics());
+    }
+
+    Table metrics() {
+        return table(
+                Results.of(again),
+                "comparedMetrics",
+                "Metrics",
+                key -> key.field().equals(Results.METRICS));
     }
 
     private Table table(Results now, String name, String title, Predicate<Results.Key> isShown) {

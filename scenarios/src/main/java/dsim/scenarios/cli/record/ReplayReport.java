@@ -17,6 +17,7 @@ import dsim.scenarios.run.Replay;
 import dsim.scenarios.run.RunReport;
 import dsim.trace.Digest;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds the report of a replay that differs from its record. */
 public final class ReplayReport {
@@ -38,7 +39,8 @@ public final class ReplayReport {
                 Facts.fact("now", run(replay.again().marks(), replay.again().digest())),
                 Facts.fact(
                         "by", RecordedRun.versions(verification.run().stored().origin()))));
-        sections.addAll(verification.run().beside(replay.again()).sections());
+        Divergence divergence = verification.run().beside(replay.again());
+        sections.addAll(divergence.sections());
         sections.add(new Paragraphs("corrected", "Corrected results", verification.correctedResults()));
         String name = replay.record().plan().name();
         if (replay.difference().isPresent()
@@ -48,7 +50,8 @@ public final class ReplayReport {
                     name,
                     "all " + Numbers.grouped(replay.again().events())
                             + " events of the log recur at their times and nodes, but the digest differs",
-                    sections.build());
+                    sections.build(),
+                    divergence);
         }
         replay.difference()
                 .or(replay::logDifference)
@@ -61,11 +64,18 @@ public final class ReplayReport {
                         .map(ReplayReport::first)
                         .or(verification::difference)
                         .orElseThrow(),
-                sections.build());
+                sections.build(),
+                divergence);
     }
 
-    private static Document document(String name, String summary, List<Section> sections) {
-        return Document.of(name + ": the replay differs from the record", Status.DIVERGED, summary, sections);
+    private static Document document(String name, String summary, List<Section> sections, Divergence divergence) {
+        return new Document(
+                name + ": the replay differs from the record",
+                Status.DIVERGED,
+                summary,
+                ImmutableList.copyOf(sections),
+                Optional.of(divergence.metrics()),
+                ImmutableList.of());
     }
 
     private static Value run(Digest.Checkpoints marks, String digest) {
@@ -111,7 +121,8 @@ public final class ReplayReport {
                 replay.difference()
                         .map(difference -> "the first different step is step " + Numbers.grouped(difference.number()))
                         .orElse("all steps are the same, but not the digest"),
-                sections.build());
+                sections.build(),
+                divergence);
     }
 
     private static Table effects(LiveReplayRun replay) {
