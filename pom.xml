@@ -466,6 +466,10 @@
                 <exclude>dsim/scenarios/study/WorkerPool*</exclude>
                 <!-- Loads classes while a live command waits for its first connection. -->
                 <exclude>dsim/scenarios/live/WarmUp*</exclude>
+                <!-- Find Python, and notice a process that does not answer. -->
+                <exclude>dsim/scenarios/python/process/Interpreter*</exclude>
+                <exclude>dsim/scenarios/python/process/ForkServer*</exclude>
+                <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
                 <!-- A step of the build. -->
                 <exclude>dsim/scenarios/browser/compiler/**</exclude>
               </excludes>

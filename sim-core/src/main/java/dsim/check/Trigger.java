@@ -31,7 +31,8 @@ public record Trigger(String word) {
         return word.equals(START_OF_RUN.word);
     }
 
-    boolean isAt(TraceEvent event) {
+    /** Whether an event is such a trigger. */
+    public boolean isAt(TraceEvent event) {
         return switch (word) {
             case "start" -> false;
             case "crash" -> event.kind() == Kind.CRASH;

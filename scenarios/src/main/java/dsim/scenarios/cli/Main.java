@@ -13,7 +13,9 @@ import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.UsageMistake;
 import dsim.scenarios.cluster.ClusterException;
+import dsim.scenarios.python.process.Interpreter;
 import dsim.scenarios.registry.AlgorithmLoadingException;
+import dsim.sim.socket.ProgramException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -52,6 +54,7 @@ public final class Main {
      */
     public static void main(String[] args) {
         int exitCode = run(Console.ofProcess(), args);
+        Interpreter.shutDown();
         if (exitCode != ExitCode.OK) { // otherwise return: the program may run inside the Maven process
             System.exit(exitCode);
         }
@@ -112,10 +115,11 @@ public final class Main {
                         "new",
                         behind -> new Subcommands()
                                 .with("algorithm", () -> new NewAlgorithmCommand(console))
+                                .with("python", () -> new NewPythonCommand(console))
                                 .with("library", () -> new NewLibraryCommand(console))
                                 .group(
                                         behind,
-                                        "Creates a project for an algorithm of your own.",
+                                        "Creates a project for an algorithm of your own, in Java or Python.",
                                         "what should be created? For example:",
                                         console.call().with("new", "algorithm", "my-election")))
                 .with("list", () -> new ListCommand(console))
@@ -155,7 +159,7 @@ public final class Main {
         public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
             if (e instanceof UsageException mistake) {
                 return console.refuse(mistake);
-            } else if (e instanceof AlgorithmLoadingException) {
+            } else if (e instanceof AlgorithmLoadingException || e instanceof ProgramException) {
                 return console.refuse(String.valueOf(e.getMessage()));
             } else if (e instanceof InvalidPathException invalid) {
                 return console.refuse(sentence(invalid));

@@ -78,7 +78,7 @@ final class ScenarioTree {
     }
 
     /** Resolves a file name relative to the including file. */
-    private static String beside(String file, String other) {
+    static String beside(String file, String other) {
         return other.startsWith("/") ? other : file.substring(0, file.lastIndexOf('/') + 1) + other;
     }
 

@@ -8,6 +8,7 @@ import dsim.document.Numbers;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.MessageIdentity;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -120,7 +121,12 @@ public final class PacketCapture implements TraceSink {
             Transport<?> transport = transports.get(link.from());
             if (transport != null) {
                 Codec<?> codec = codecs.computeIfAbsent(link, any -> transport.codec(link.from()));
-                packets(message, link, transport.kind(), frame(codec, message.content()));
+                boolean isDatagram = message.content() instanceof Payload payload && payload.isDatagram();
+                packets(
+                        message,
+                        link,
+                        isDatagram ? Transport.Kind.DATAGRAM : transport.kind(),
+                        frame(codec, message.content()));
             }
         }
         return file.toByteArray();

@@ -5,6 +5,9 @@ import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
+import dsim.check.Trigger;
+import dsim.scenarios.python.Prints;
+import dsim.scenarios.python.Python;
 
 /** A check of an algorithm that a scenario names. */
 public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinition<C> definition) {
@@ -12,6 +15,14 @@ public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinit
     /** The name in scenarios, such as {@code at-most-one-leader}. */
     public String name() {
         return definition.name();
+    }
+
+    /** This check in an {@code eventually}: after a crash, a program has to print its line again. */
+    public Check<?> after(Trigger trigger) {
+        Object condition = definition.condition();
+        return condition instanceof Prints prints && !trigger.equals(Trigger.CALM)
+                ? new Check<>(Python.ALGORITHM, prints.after(trigger).definition())
+                : this;
     }
 
     /** Creates the condition for a run. */

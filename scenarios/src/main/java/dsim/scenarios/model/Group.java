@@ -1,7 +1,9 @@
 package dsim.scenarios.model;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.network.Bandwidth;
@@ -21,6 +23,7 @@ import java.util.stream.IntStream;
  * @param clock the clock errors of the nodes
  * @param up the bandwidth shared by all outgoing links of a node
  * @param down the bandwidth shared by all incoming links of a node
+ * @param reach how programs reach the nodes
  */
 public record Group(
         String name,
@@ -31,13 +34,42 @@ public record Group(
         Start start,
         ClockPlan clock,
         Bandwidth up,
-        Bandwidth down) {
+        Bandwidth down,
+        Reach reach) {
 
     /** The maximum number of nodes in a group and in a scenario. */
     public static final int MOST = 10_000_000;
 
     /** The port of every simulated node. */
     private static final int PORT = 1;
+
+    /** A group without host names and ports. */
+    public Group(
+            String name,
+            ConfiguredAlgorithm<?, ?, ?> program,
+            OptionalInt count,
+            ImmutableSet<Integer> without,
+            Identity identity,
+            Start start,
+            ClockPlan clock,
+            Bandwidth up,
+            Bandwidth down) {
+        this(name, program, count, without, identity, start, clock, up, down, Reach.DEFAULT);
+    }
+
+    /** The number in the name of each node; 1 if there is no count. */
+    public ImmutableMap<Address, Integer> numbers() {
+        return numbers(name, addresses());
+    }
+
+    /** As {@link #numbers()}, for the nodes of a group with this name. */
+    public static ImmutableMap<Address, Integer> numbers(String name, ImmutableList<Address> nodes) {
+        return Maps.toMap(
+                nodes,
+                node -> node.host().equals(name)
+                        ? 1
+                        : Integer.parseInt(node.host().substring(name.length())));
+    }
 
     public Algorithm<?, ?, ?> algorithm() {
         return program.algorithm();

@@ -12,6 +12,7 @@ import dsim.check.Trigger;
 import dsim.fault.FaultSchedule;
 import dsim.network.Link;
 import dsim.random.Seed;
+import dsim.scenarios.python.PythonConfig;
 import dsim.sim.TieBreaking;
 import java.time.Duration;
 import java.util.Optional;
@@ -83,6 +84,11 @@ public record Scenario(
                 .<Algorithm<?, ?, ?>>map(Group::algorithm)
                 .distinct()
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /** Whether a run starts Python programs, which have the rights of the user. */
+    public boolean hasPrograms() {
+        return groups.stream().anyMatch(group -> group.program().config() instanceof PythonConfig);
     }
 
     /** The groups whose nodes run an algorithm, in the order of the file. */

@@ -154,7 +154,7 @@ public final class RunEvaluator {
         } else if (claim instanceof ExpectationSpec.Eventually eventually) {
             return new Eventually(
                     name,
-                    condition(eventually.check()),
+                    condition(eventually.check().after(eventually.after())),
                     eventually.within(),
                     eventually.after(),
                     scenario.faults().end());

@@ -1,6 +1,7 @@
 package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.codec.Transport;
@@ -12,6 +13,8 @@ import dsim.sim.ActorFailedException;
 import dsim.sim.LimitReachedException;
 import dsim.sim.Limits;
 import dsim.sim.Simulation;
+import dsim.sim.socket.HostPlan;
+import dsim.sim.socket.Program;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
@@ -33,27 +36,28 @@ public final class ScenarioRun {
 
     private final Scenario scenario;
     private final int firstRandomFault;
-    private final Simulation simulation;
+    private final Simulation.Builder plan;
     private final RunEvaluator evaluator;
 
     private ScenarioRun(Scenario written, boolean hasReport, TraceSink... listeners) {
         this.scenario = written.withDrawnFaults();
         this.firstRandomFault = written.faults().entries().size();
         NodeTable table = NodeTable.of(scenario);
-        Simulation.Builder plan = Simulation.with(scenario.seed())
+        this.plan = Simulation.with(scenario.seed())
                 .network(table.network()::build)
                 .faults(scenario.faults())
                 .limits(Limits.DEFAULT.withEvents(scenario.stop().maxEvents()))
                 .ties(scenario.ties())
                 .encoding(scenario.network().bytes());
-        scenario.groups().forEach(group -> join(plan, table, group, group.program()));
+        ImmutableMap<Address, HostPlan> hosts = HostPlans.of(scenario);
+        hosts.forEach(plan::host);
+        scenario.groups().forEach(group -> join(table, hosts, group, group.program()));
         scenario.workload().forEach(action -> schedule(plan, action));
         this.evaluator = new RunEvaluator(scenario, hasReport);
         evaluator.sinks().forEach(plan::sink);
         evaluator.roles().forEach(plan::role);
         evaluator.roleChanges().forEach(plan::sink);
         Stream.of(listeners).forEach(plan::sink);
-        this.simulation = plan.build();
     }
 
     /**
@@ -76,9 +80,9 @@ public final class ScenarioRun {
         return new ScenarioRun(scenario, false, listeners).execute();
     }
 
-    private static <M, T> void join(
-            Simulation.Builder plan, NodeTable table, Group group, ConfiguredAlgorithm<?, M, T> program) {
-        ActorFactory<M, T> role = program.actor(group.name(), table.groupsLike(group), table.identities());
+    private <M, T> void join(
+            NodeTable table, ImmutableMap<Address, HostPlan> hosts, Group group, ConfiguredAlgorithm<?, M, T> program) {
+        ActorFactory<M, T> role = HostPlans.actor(program, group, table, hosts);
         Transport<M> wire = program.transport();
         ImmutableList<Address> nodes = table.of(group);
         int[] places = group.places();
@@ -101,18 +105,23 @@ public final class ScenarioRun {
     }
 
     private RunResult execute() {
-        Optional<Abort> abort = simulate();
+        return scenario.hasPrograms() ? ProgramRun.execute(scenario, plan, this::execute) : execute(plan.build());
+    }
+
+    private RunResult execute(Simulation simulation) {
+        Optional<Abort> abort = simulate(simulation);
         return evaluator.result(simulation.elapsed().toNanos(), simulation.faultReport(), firstRandomFault, abort);
     }
 
     /** Runs the simulation; returns why it ended early, if it did. */
-    private Optional<Abort> simulate() {
+    private Optional<Abort> simulate(Simulation simulation) {
         try {
             if (scenario.stop().at().isPresent()) {
                 simulation.runUntil(scenario.stop().at().get());
             } else {
                 simulation.runUntilQuiescent();
             }
+            simulation.programs().forEach(Program::onEndOfRun);
             return Optional.empty();
         } catch (ActorFailedException e) {
             return Optional.of(Abort.ofActor(

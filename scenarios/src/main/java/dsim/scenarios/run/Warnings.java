@@ -9,6 +9,7 @@ import dsim.fault.Fault;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.python.PythonConfig;
 
 /** Finds limitations of a result, such as checks that were never evaluated. */
 final class Warnings {
@@ -34,7 +35,8 @@ final class Warnings {
         }
         if (losesMessages(scenario)) {
             for (Group group : scenario.groups()) {
-                if (group.program().transport().kind() == Transport.Kind.STREAM) {
+                if (group.program().transport().kind() == Transport.Kind.STREAM
+                        && !(group.program().config() instanceof PythonConfig)) {
                     warnings.add("group " + group.name() + " uses streams, where loss becomes delay");
                 }
             }

@@ -1,10 +1,12 @@
 package dsim.scenarios.yaml;
 
+import com.google.common.collect.ImmutableMap;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Loads the files that a scenario refers to. */
 @FunctionalInterface
@@ -21,11 +23,45 @@ public interface ResourceLoader {
      */
     byte[] read(String name) throws IOException;
 
+    /** The absolute path of a directory with programs; empty if there is none. */
+    default Optional<String> locate(String directory) {
+        return Optional.empty();
+    }
+
+    /** Whether its scenarios may run programs. Those of records, pages and clusters may not. */
+    default boolean allowsPrograms() {
+        return false;
+    }
+
     /** Loads files from a directory. */
     static ResourceLoader folder(Path folder) {
-        return name -> {
-            try (InputStream file = Files.newInputStream(folder.resolve(name))) {
-                return file.readNBytes(MOST_BYTES + 1);
+        return folder(folder, ImmutableMap.of());
+    }
+
+    /** Loads the given files, and all others from a directory. */
+    static ResourceLoader folder(Path folder, ImmutableMap<String, byte[]> given) {
+        return new ResourceLoader() {
+            @Override
+            public byte[] read(String name) throws IOException {
+                byte[] bytes = given.get(name);
+                if (bytes != null) {
+                    return bytes.clone();
+                }
+                try (InputStream file = Files.newInputStream(folder.resolve(name))) {
+                    return file.readNBytes(MOST_BYTES + 1);
+                }
+            }
+
+            @Override
+            public Optional<String> locate(String directory) {
+                return Optional.of(folder.resolve(directory).toAbsolutePath().normalize())
+                        .filter(Files::isDirectory)
+                        .map(Path::toString);
+            }
+
+            @Override
+            public boolean allowsPrograms() {
+                return true;
             }
         };
     }

@@ -14,7 +14,6 @@ import dsim.codec.Transport;
 import dsim.network.DropReason;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -221,7 +220,8 @@ public final class ActorSockets {
             complete = in.position();
             deliver(connection, decoded.get());
         }
-        connection.incomplete = Arrays.copyOfRange(in.array(), complete, in.capacity());
+        connection.incomplete = new byte[in.position(complete).remaining()];
+        in.get(connection.incomplete);
     }
 
     private void deliver(Connection connection, Decoded<Object> decoded) {

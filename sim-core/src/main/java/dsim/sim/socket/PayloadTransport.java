@@ -10,20 +10,20 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** The transport of programs, for exports: the frame of a message is its bytes. */
-public record PayloadTransport() implements Transport<Object>, Codec<Object> {
+public record PayloadTransport() implements Transport<Payload>, Codec<Payload> {
 
     @Override
-    public Codec<Object> codec(Address self) {
+    public Codec<Payload> codec(Address self) {
         return this;
     }
 
     @Override
-    public void encode(Object message, ByteSink out) {
-        out.putBytes(((Payload) message).bytes().toByteArray());
+    public void encode(Payload message, ByteSink out) {
+        out.putBytes(message.bytes().toByteArray());
     }
 
     @Override
-    public Optional<Decoded<Object>> decode(ByteBuffer in) {
+    public Optional<Decoded<Payload>> decode(ByteBuffer in) {
         throw new UnsupportedOperationException("programs decode their messages themselves");
     }
 }

@@ -97,7 +97,8 @@ final class TcpEndpoint {
 
     private void onSynAck(Binding listener) {
         if (!isClosed) {
-            TcpEndpoint server = new TcpEndpoint(listener.host, listener.host.nextAccepted(), remote, local);
+            TcpEndpoint server = new TcpEndpoint(
+                    listener.host, listener.host.nextAccepted(), /* local= */ remote, /* remote= */ local);
             server.peer = this;
             server.peerNode = host.node;
             peer = server;

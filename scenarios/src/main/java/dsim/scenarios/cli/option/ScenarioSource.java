@@ -80,7 +80,8 @@ public final class ScenarioSource {
         if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             byte[] bytes = piped.computeIfAbsent(
                     nameOrFile, name -> new InputFile(console, name, 1, "expected a scenario").bytes());
-            return reader.read(STDIN, name -> name.equals(STDIN) ? bytes : folder.read(name), overrides);
+            return reader.read(
+                    STDIN, ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes)), overrides);
         } else if (Files.isDirectory(file)) {
             throw new UsageException("'" + nameOrFile + "' is a directory: expected a scenario file");
         } else if (!Files.isRegularFile(file)) {

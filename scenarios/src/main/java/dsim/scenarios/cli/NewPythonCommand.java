@@ -1,0 +1,81 @@
+package dsim.scenarios.cli;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Iterables;
+import com.google.common.io.Resources;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.IoErrors;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.yaml.Suggestions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code new python}: creates a small lab in Python with its scenarios. */
+@Command(
+        name = "python",
+        description = "Creates a small lab in Python with its scenarios.",
+        mixinStandardHelpOptions = true)
+final class NewPythonCommand implements Callable<Integer> {
+
+    private static final ImmutableListMultimap<String, String> PROGRAMS = ImmutableListMultimap.of(
+            "bully",
+            "gcd.py",
+            "bully",
+            "bully.py",
+            "berkeley",
+            "master.py",
+            "berkeley",
+            "slave.py",
+            "subscriber",
+            "subscriber.py");
+    private static final ImmutableList<String> SCENARIOS = ImmutableList.of("lab.yaml", "chaos.yaml");
+
+    private final Console console;
+
+    @Parameters(paramLabel = "NAME", description = "Name of the new directory, such as my-lab.")
+    private Path name = Path.of("");
+
+    @Option(names = "--example", paramLabel = "bully|berkeley|subscriber", description = "Which lab (default: bully).")
+    private String example = "bully";
+
+    NewPythonCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Path lab = console.directory().resolve(name);
+        if (!PROGRAMS.containsKey(example)) {
+            throw new UsageException(
+                    "unknown example '" + example + "'. " + Suggestions.hint(example, PROGRAMS.keySet()));
+        } else if (Files.exists(lab)) {
+            throw new UsageException("'" + name + "' already exists: remove it, or choose another name");
+        }
+        try {
+            Files.createDirectory(lab);
+            for (String file : Iterables.concat(PROGRAMS.get(example), SCENARIOS)) {
+                Files.write(
+                        lab.resolve(file),
+                        Resources.toByteArray(
+                                Resources.getResource(NewPythonCommand.class, "python/" + example + "/" + file)));
+            }
+        } catch (IOException e) {
+            throw new UsageException("'" + name + "' cannot be created: " + IoErrors.of(e));
+        }
+        console.out().println(name + ": created. Run it, then look for its defect:");
+        console.out()
+                .println("  "
+                        + console.call().with("run", name.resolve("lab.yaml").toString(), "--narrate"));
+        console.out()
+                .println("  "
+                        + console.call().with("hunt", name.resolve("chaos.yaml").toString()));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,102 @@
+package dsim.scenarios.compile;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.scenarios.model.Reach;
+import dsim.scenarios.python.Template;
+import dsim.scenarios.schema.Parameter;
+import dsim.scenarios.schema.Scope;
+import dsim.scenarios.schema.ValueType;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.yaml.Json;
+import dsim.scenarios.yaml.SourceRange;
+import dsim.scenarios.yaml.Tree;
+import dsim.sim.socket.Ipv4;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/** The keys {@code host} and {@code port} of a group: the addresses that programs have built in. */
+final class ReachFormat {
+
+    private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[\\w.-]{1,253}");
+    private static final ValueType<ImmutableList<Template>> SEVERAL = ValueTypes.list(PythonFormat.TEMPLATE);
+
+    private static final ValueType<ImmutableList<Template>> NAMES = new ValueType<>("a host name or a list") {
+        @Override
+        public Optional<ImmutableList<Template>> read(Tree tree, Scope scope) {
+            return tree instanceof Tree.Listing
+                    ? SEVERAL.read(tree, scope)
+                    : PythonFormat.TEMPLATE.read(tree, scope).map(ImmutableList::of);
+        }
+
+        @Override
+        public ImmutableMap<String, Object> schema() {
+            return Json.anyOf(PythonFormat.TEMPLATE.schema(), SEVERAL.schema());
+        }
+    };
+
+    static final Parameter<Optional<ImmutableList<Template>>> HOST = Parameter.of(
+            "host", ValueTypes.maybe(NAMES), "host names or IPv4 addresses by which programs reach a node");
+    static final Parameter<Optional<Template>> PORT = Parameter.of(
+            "port",
+            ValueTypes.maybe(PythonFormat.TEMPLATE),
+            "where programs reach an actor (default: that of 'serve')");
+
+    private ReachFormat() {}
+
+    /** Reads the keys. What is invalid is reported and left out. */
+    static Reach read(Tree.Mapping mapping, ImmutableMap<Address, Integer> nodes, Scope scope) {
+        ImmutableListMultimap.Builder<Address, String> hosts = ImmutableListMultimap.builder();
+        Map<Address, Integer> ports = new LinkedHashMap<>();
+        for (Template host : HOST.read(mapping, scope).flatMap(given -> given).orElse(ImmutableList.of())) {
+            expand(host, mapping.valuePlace(HOST.name()), nodes, scope, (node, text) -> hosts.put(node, host(text)));
+        }
+        Set<List<Object>> taken = new HashSet<>();
+        ImmutableListMultimap<Address, String> names = hosts.build();
+        PORT.read(mapping, scope)
+                .flatMap(given -> given)
+                .ifPresent(port -> expand(port, mapping.valuePlace(PORT.name()), nodes, scope, (node, text) -> {
+                    ports.put(node, ValueTypes.count(2, 65535).parse(text));
+                    checkArgument(
+                            taken.add(ImmutableList.of(names.get(node), text)),
+                            "two nodes would have port %s: write \"{%s+n}\"",
+                            text,
+                            text);
+                }));
+        return new Reach(names, ImmutableMap.copyOf(ports));
+    }
+
+    private static void expand(
+            Template template,
+            SourceRange place,
+            ImmutableMap<Address, Integer> nodes,
+            Scope scope,
+            BiConsumer<Address, String> to) {
+        try {
+            checkArgument(
+                    PythonFormat.hasPrograms(scope),
+                    "hosts and ports are for Python programs, and no group has 'python'");
+            nodes.forEach((node, number) -> to.accept(node, template.expand(node.host(), number)));
+        } catch (IllegalArgumentException e) {
+            scope.refuse(place, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String host(String text) {
+        checkArgument(
+                Ipv4.isAddress(text) || NAME.matcher(text).matches(),
+                "expected a host name or an IPv4 address without a port, found '%s'",
+                text);
+        return text;
+    }
+}

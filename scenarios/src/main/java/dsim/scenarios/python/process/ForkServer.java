@@ -1,0 +1,141 @@
+package dsim.scenarios.python.process;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.io.Resources;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A Python process that has loaded the shim, and forks a node for each connection. See {@code server.py}. */
+final class ForkServer {
+
+    private static final String SHIM = "dsim_shim";
+    private static final ImmutableList<String> MODULES = ImmutableList.of(
+            "__init__",
+            "channel",
+            "clock",
+            "commands",
+            "disk",
+            "endpoints",
+            "entropy",
+            "files",
+            "guard",
+            "identity",
+            "loader",
+            "names",
+            "node",
+            "patching",
+            "polling",
+            "reports",
+            "scheduler",
+            "server",
+            "signals",
+            "sockets",
+            "terminal",
+            "threads");
+
+    /** The variables that Python needs to find itself and its packages. Others would be inputs that no record holds. */
+    private static final ImmutableSet<String> INHERITED = ImmutableSet.of(
+            "PATH",
+            "HOME",
+            "USER",
+            "LD_LIBRARY_PATH",
+            "PYTHONHOME",
+            "PYTHONUSERBASE",
+            "PYTHONNOUSERSITE",
+            "VIRTUAL_ENV");
+
+    private final Path directory = Files.createTempDirectory("dsim-python-").toRealPath();
+    private final Process process;
+
+    ForkServer(String executable, int hashSeed) throws IOException {
+        Path shim = Files.createDirectory(directory.resolve(SHIM));
+        for (String module : MODULES) {
+            Files.write(
+                    shim.resolve(module + ".py"),
+                    Resources.toByteArray(Resources.getResource(ForkServer.class, SHIM + "/" + module + ".py")));
+        }
+        ProcessBuilder builder = new ProcessBuilder(
+                        executable, "-S", "-B", "-m", SHIM + ".server", directory.toString())
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        setEnvironment(builder.environment(), hashSeed);
+        process = builder.start();
+        awaitReady(executable);
+    }
+
+    private static void setEnvironment(Map<String, String> environment, int hashSeed) {
+        String modules = Splitter.on(java.io.File.pathSeparator)
+                .omitEmptyStrings()
+                .splitToStream(environment.getOrDefault("PYTHONPATH", ""))
+                .map(entry -> Path.of(entry).toAbsolutePath().normalize().toString())
+                .collect(Collectors.joining(java.io.File.pathSeparator));
+        environment.keySet().retainAll(INHERITED);
+        environment.putAll(ImmutableMap.of(
+                "PYTHONPATH",
+                modules,
+                "PYTHONHASHSEED",
+                String.valueOf(hashSeed),
+                "PYTHONUTF8",
+                "1",
+                "TZ",
+                "UTC",
+                "MPLBACKEND",
+                "Agg"));
+    }
+
+    private void awaitReady(String executable) throws IOException {
+        BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
+        String last = "it printed nothing";
+        for (String line = output.readLine(); !"ready".equals(line); line = output.readLine()) {
+            if (line == null) {
+                close();
+                throw new IOException("'" + executable + "' ended while it loaded the shim: " + last);
+            }
+            last = line;
+        }
+    }
+
+    /** A new directory that is removed with the server at the latest. */
+    Path newDirectory() throws IOException {
+        return Files.createTempDirectory(directory, "run-");
+    }
+
+    /** Starts a process, and returns the connection to it. */
+    SocketChannel fork() throws IOException {
+        if (!process.isAlive()) {
+            throw new IOException("the interpreter was killed");
+        }
+        return SocketChannel.open(UnixDomainSocketAddress.of(directory.resolve("socket")));
+    }
+
+    void close() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            process.destroy();
+        }
+        process.onExit().join();
+        remove(directory);
+    }
+
+    /** Removes a temporary directory as far as possible, without following links. */
+    static void remove(Path temporary) {
+        try {
+            MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
+        } catch (IOException e) {
+            // it is gone already, or goes with the directory of its server
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dsim.scenarios.python.process;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.random.Seed;
+import dsim.scenarios.python.PythonConfig;
+import dsim.scenarios.python.WatchRule;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.Program;
+import dsim.sim.socket.ProgramException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** What the programs of one run share: the fork server, their disks, and the warnings. */
+public final class PythonRun implements AutoCloseable {
+
+    private static final int WARNINGS_MAX = 20;
+    private static final int NAMES_MAX = 5;
+
+    private record Rule(String group, WatchRule rule) {}
+
+    private final ForkServer server;
+    private final Path directory;
+
+    /** The nodes that each warning is about. */
+    private final Map<String, Set<String>> warnings = new LinkedHashMap<>();
+
+    private final Set<Rule> unmatched = new LinkedHashSet<>();
+
+    /**
+     * Prepares a run.
+     *
+     * @throws ProgramException if Python cannot be started
+     */
+    public PythonRun(Seed seed) {
+        try {
+            this.server = Interpreter.server(seed);
+            this.directory = server.newDirectory();
+        } catch (IOException e) {
+            throw new ProgramException("Python cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    /** Starts the program of a node, at each start of the node. */
+    public Function<Machine, Program> factory(PythonNode node) {
+        node.config().watch().forEach(rule -> unmatched.add(new Rule(node.group(), rule)));
+        return machine -> {
+            try {
+                return new PythonProgram(this, node, machine);
+            } catch (IOException e) {
+                throw new ProgramException("the program of " + node.name() + " cannot be started: " + e, e);
+            }
+        };
+    }
+
+    ForkServer server() {
+        return server;
+    }
+
+    Path disk(PythonNode node, int disksLost) throws IOException {
+        boolean isShared = node.config().disk() == PythonConfig.Disk.SHARED;
+        return Files.createDirectories(directory.resolve(isShared ? "shared" : node.name() + "." + disksLost));
+    }
+
+    Path stacks(PythonNode node) {
+        return directory.resolve(node.name() + ".stacks");
+    }
+
+    void warn(PythonNode node, String text) {
+        if (warnings.size() < WARNINGS_MAX || warnings.containsKey(text)) {
+            warnings.computeIfAbsent(text, any -> new LinkedHashSet<>()).add(node.name());
+        }
+    }
+
+    void onMatch(PythonNode node, WatchRule rule) {
+        unmatched.remove(new Rule(node.group(), rule));
+    }
+
+    /** Whether a rule of {@code watch:} has matched no line, so that checks may have passed for lack of facts. */
+    public boolean hasIdleRule() {
+        return !unmatched.isEmpty();
+    }
+
+    public ImmutableList<String> warnings() {
+        ImmutableList.Builder<String> all = ImmutableList.builder();
+        unmatched.forEach(
+                each -> all.add("the watch rule '" + each.rule.line() + "' matched no line of group " + each.group));
+        warnings.forEach((text, nodes) -> all.add(String.join(", ", Iterables.limit(nodes, NAMES_MAX))
+                + (nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "") + ": " + text));
+        return all.build();
+    }
+
+    @Override
+    public void close() {
+        ForkServer.remove(directory);
+    }
+}

@@ -1,0 +1,172 @@
+package dsim.scenarios.python.process;
+
+import dsim.actor.Address;
+import dsim.codec.Transport;
+import dsim.document.Numbers;
+import dsim.scenarios.python.PythonConfig;
+import dsim.sim.socket.Host;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.SocketEvent;
+import dsim.trace.Payload;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Passes the socket calls of one process to its host, and the host's events back. See {@code endpoints.py}. */
+final class SocketCalls {
+
+    private static final int MESSAGES_MAX = 500_000;
+    private static final int MEBIBYTES_MAX = 256;
+
+    /** Messages that begin with data, such as a user's name, would have a type each. */
+    private static final int TYPES_MAX = 64;
+
+    private static final String CONTINUED = "Continued";
+
+    private final Machine machine;
+    private final ShimProcess process;
+    private final PythonConfig.Writes writes;
+    private final Set<String> types = new HashSet<>();
+
+    /** The writes of this step that are to be merged, by socket. */
+    private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
+
+    private int messages;
+    private long bytesSent;
+
+    SocketCalls(Machine machine, ShimProcess process, PythonConfig.Writes writes) {
+        this.machine = machine;
+        this.process = process;
+        this.writes = writes;
+    }
+
+    void report(SocketEvent event) {
+        if (event instanceof SocketEvent.Accepted accepted) {
+            process.send(
+                    "accepted",
+                    accepted.listener(),
+                    event.socket(),
+                    accepted.local().host(),
+                    accepted.remote().host(),
+                    accepted.remote().port());
+        } else if (event instanceof SocketEvent.Connected) {
+            process.send("connected", event.socket());
+        } else if (event instanceof SocketEvent.Received received) {
+            process.send(
+                    "received",
+                    event.socket(),
+                    received.from().host(),
+                    received.from().port(),
+                    received.to().host(),
+                    received.bytes().toHex());
+        } else if (event instanceof SocketEvent.EndOfStream) {
+            process.send("eof", event.socket());
+        } else if (event instanceof SocketEvent.Unreachable) {
+            process.send("unreachable", event.socket());
+        } else if (event instanceof SocketEvent.Failed failed) {
+            process.send("failed", event.socket(), failed.reason().name());
+        } else {
+            throw new AssertionError("unhandled: " + event);
+        }
+    }
+
+    void execute(String call, List<String> words) {
+        Host host = machine.host();
+        switch (call) {
+            case "resolve" ->
+                process.send(host.resolve(ShimProcess.decode(words.get(0))).orElse(""));
+            case "name" -> process.send(host.nameOf(words.get(0)).orElse(""));
+            case "bind" ->
+                process.send(bind(
+                        socket(words),
+                        Transport.Kind.valueOf(words.get(1)),
+                        address(words, 2),
+                        Host.Reuse.valueOf(words.get(4))));
+            case "listen" -> host.listen(socket(words));
+            case "connect" -> host.connect(socket(words), address(words, 1));
+            case "write" -> write(socket(words), counted(words.get(1)));
+            case "datagram" -> {
+                Payload payload = named(counted(words.get(3)), true);
+                host.sendTo(socket(words), address(words, 1), payload, payload.bytes());
+            }
+            case "shutdown" -> {
+                flush();
+                host.shutdown(socket(words));
+            }
+            case "close" -> {
+                flush();
+                host.close(socket(words), words.get(1).equals("1"));
+            }
+            default -> throw new IllegalStateException("unknown command of the shim: " + call);
+        }
+    }
+
+    private static int socket(List<String> words) {
+        return Integer.parseInt(words.get(0));
+    }
+
+    private static Address address(List<String> words, int from) {
+        return Address.of(words.get(from), Integer.parseInt(words.get(from + 1)));
+    }
+
+    /** The port, or the name of the error. */
+    private String bind(int socket, Transport.Kind kind, Address local, Host.Reuse reuse) {
+        if (!machine.host().mayBind(local.host())) {
+            return "EADDRNOTAVAIL";
+        }
+        OptionalInt port = machine.host().bind(socket, kind, local, reuse);
+        return port.isPresent() ? String.valueOf(port.getAsInt()) : "EADDRINUSE";
+    }
+
+    private byte[] counted(String hex) {
+        bytesSent += hex.length() / 2;
+        if (++messages > MESSAGES_MAX || bytesSent > (long) MEBIBYTES_MAX << 20) {
+            throw machine.limitReached(machine.self().host() + " has sent more than "
+                    + (messages > MESSAGES_MAX ? Numbers.grouped(MESSAGES_MAX) + " messages" : MEBIBYTES_MAX + " MiB"));
+        }
+        return HexFormat.of().parseHex(hex);
+    }
+
+    private Payload named(byte[] bytes, boolean isDatagram) {
+        Payload payload = Payloads.of(bytes, isDatagram);
+        if (types.size() < TYPES_MAX) {
+            types.add(payload.type());
+        }
+        return types.contains(payload.type())
+                ? payload
+                : new Payload(Payloads.UNNAMED, payload.text(), payload.bytes(), isDatagram);
+    }
+
+    private void write(int socket, byte[] bytes) {
+        if (writes == PythonConfig.Writes.MERGED) {
+            held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
+        } else if (writes == PythonConfig.Writes.SPLIT && bytes.length > 1) {
+            int cut = 1 + machine.random("splits").below(bytes.length - 1);
+            writePart(socket, named(bytes, false).type(), Arrays.copyOf(bytes, cut));
+            writePart(socket, CONTINUED, Arrays.copyOfRange(bytes, cut, bytes.length));
+        } else {
+            write(socket, named(bytes, false));
+        }
+    }
+
+    private void write(int socket, Payload payload) {
+        machine.host().write(socket, payload, payload.bytes());
+    }
+
+    private void writePart(int socket, String type, byte[] bytes) {
+        Payload part = Payloads.of(bytes, false);
+        write(socket, new Payload(type, part.text(), part.bytes(), false));
+    }
+
+    /** Sends the merged writes. */
+    void flush() {
+        held.forEach((socket, bytes) -> write(socket, named(bytes.toByteArray(), false)));
+        held.clear();
+    }
+}

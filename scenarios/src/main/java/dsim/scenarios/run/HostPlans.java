@@ -1,0 +1,88 @@
+package dsim.scenarios.run;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.actor.ActorFactory;
+import dsim.actor.Address;
+import dsim.scenarios.model.ConfiguredAlgorithm;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.sim.socket.HostPlan;
+import dsim.sim.socket.Ipv4;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Assigns ports and addresses to the nodes of a scenario with programs. */
+final class HostPlans {
+
+    /** Ports for actors without a usual one: above the ephemeral ports, and derived from the node's name. */
+    private static final int FIRST_SPARE = 61000;
+
+    private static final int SPARE = 65536 - FIRST_SPARE;
+
+    private record Port(ImmutableList<String> machine, int number) {}
+
+    private HostPlans() {}
+
+    /** The plan of each node; none if the scenario has no programs. */
+    static ImmutableMap<Address, HostPlan> of(Scenario scenario) {
+        if (!scenario.hasPrograms()) {
+            return ImmutableMap.of();
+        }
+        Set<Port> taken = new HashSet<>();
+        for (Group group : scenario.groups()) {
+            group.reach()
+                    .ports()
+                    .forEach((node, port) ->
+                            taken.add(new Port(group.reach().hosts().get(node), port)));
+        }
+        ImmutableMap.Builder<Address, HostPlan> plans = ImmutableMap.builder();
+        for (Group group : scenario.groups()) {
+            group.addresses().forEach(node -> plans.put(node, plan(group, node, taken)));
+        }
+        return plans.buildOrThrow();
+    }
+
+    /** An actor that speaks the dialect of other programs gives them an address as it would live. */
+    private static HostPlan plan(Group group, Address node, Set<Port> taken) {
+        ImmutableList<String> names = group.reach().hosts().get(node);
+        int port = group.reach().ports().getOrDefault(node, 0);
+        if (port == 0) {
+            port = usualPort(group.program());
+            for (long spare = node.key(); port == 0 || !taken.add(new Port(names, port)); spare++) {
+                port = FIRST_SPARE + Math.floorMod(spare, SPARE);
+            }
+        }
+        Address live = Address.of(names.isEmpty() ? Ipv4.LOOPBACK : names.get(0), port);
+        return new HostPlan(names, port, group.program().transport().carriesSender() ? node : live);
+    }
+
+    /** The port of {@code dsim serve}, or 0. */
+    private static <C extends Record> int usualPort(ConfiguredAlgorithm<C, ?, ?> program) {
+        return program.algorithm().liveModes().stream()
+                .mapToInt(mode -> mode.port(program.config()))
+                .max()
+                .orElse(0);
+    }
+
+    /** The factory of a group's actors, which know themselves and each other by the addresses of the plans. */
+    static <M, T> ActorFactory<M, T> actor(
+            ConfiguredAlgorithm<?, M, T> program, Group group, NodeTable table, ImmutableMap<Address, HostPlan> plans) {
+        if (plans.isEmpty()) {
+            return program.actor(group.name(), table.groupsLike(group), table.identities());
+        }
+        UnaryOperator<Address> known =
+                node -> Objects.requireNonNull(plans.get(node)).self();
+        return program.actor(
+                group.name(),
+                ImmutableMap.copyOf(Maps.transformValues(
+                        table.groupsLike(group),
+                        nodes -> nodes.stream().map(known).collect(ImmutableList.toImmutableList()))),
+                table.identities().entrySet().stream()
+                        .collect(ImmutableMap.toImmutableMap(each -> known.apply(each.getKey()), Map.Entry::getValue)));
+    }
+}

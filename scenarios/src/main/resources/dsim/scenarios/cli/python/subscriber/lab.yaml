@@ -1,0 +1,7 @@
+question: Does the subscriber receive the quotes of dsim's price feed?
+stop: {at: 9s}
+nodes:
+  feed: {run: pricefeed, params: {layout: old}}
+  subscriber: {python: subscriber.py localhost 50403}
+expect:
+  - {eventually: {prints: 'quote \w+/\w+'}, within: 2s}

@@ -1,0 +1,68 @@
+"""The connection to dsim: lines of words, with texts and bytes in hexadecimal.
+
+Both sides work in lock step. dsim sends events and then `run`. The node sends commands and then `idle` or `exit`.
+Only `bind`, `resolve` and `name` have a reply. The process ends when the connection closes.
+"""
+
+from __future__ import annotations
+
+from os import _exit, read, write
+from typing import NoReturn
+
+BUFFERED_COMMANDS = 256
+
+_descriptor = -1
+_commands: list[str] = []
+_received = bytearray()
+
+
+def connect(descriptor: int) -> None:
+    global _descriptor
+    _descriptor = descriptor
+
+
+def encode(text: str) -> str:
+    return text.encode("utf-8", "replace").hex()
+
+
+def decode(word: str) -> str:
+    return bytes.fromhex(word).decode()
+
+
+def send(*words: object) -> None:
+    _commands.append(" ".join(map(str, words)) + "\n")
+    if len(_commands) >= BUFFERED_COMMANDS:
+        flush()
+
+
+def flush() -> None:
+    data = "".join(_commands).encode()
+    _commands.clear()
+    try:
+        while data:
+            data = data[write(_descriptor, data) :]
+    except OSError:
+        _exit(0)
+
+
+def receive() -> list[str]:
+    flush()
+    while (end := _received.find(b"\n")) < 0:
+        try:
+            _received.extend(read(_descriptor, 1 << 16) or _exit(0))
+        except OSError:
+            _exit(0)
+    line = _received[:end].decode()
+    del _received[: end + 1]
+    return line.split(" ")
+
+
+def ask(*words: object) -> str:
+    send(*words)
+    return receive()[0]
+
+
+def send_last(*words: object) -> NoReturn:
+    send(*words)
+    flush()
+    _exit(0)

@@ -1,0 +1,91 @@
+"""The node's own view of the file system: copy on write, in a directory that survives a crash.
+
+The view begins as a symbolic link to the real tree. Before a change, each directory on the way becomes a real one
+with a link for each entry, and the file becomes a copy. So the operating system does all reading and listing.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import stat as modes
+from builtins import open as real_open
+from os import listdir, lstat, mkdir, readlink, stat, symlink, unlink
+
+_DEVICES = ("/dev/", "/proc/", "/sys/")
+
+cwd = ""
+
+_views: dict[str, str] = {}
+
+
+def mount(directory: str, working_directory: str, *, is_shared: bool) -> None:
+    """On a node's own disk the working directory has a view of its own: writing there does not expand its parents."""
+    global cwd
+    cwd = working_directory
+    for real in (os.sep,) if is_shared else (cwd, os.sep):
+        view = _views[os.path.join(real, "")] = os.path.join(directory, "root" if real == os.sep else "work")
+        with contextlib.suppress(FileExistsError):
+            symlink(real, view)
+
+
+def is_mounted() -> bool:
+    return bool(_views)
+
+
+def is_device(path: str) -> bool:
+    return path.startswith(_DEVICES) and not path.startswith("/dev/shm/")
+
+
+def absolute(path: str) -> str:
+    return os.sep + os.path.normpath(os.path.join(cwd, path)).lstrip(os.sep)
+
+
+def _locate(path: str) -> list[str]:
+    """The view of a path, followed by the names that lead from there."""
+    full = os.path.join(absolute(path), "")
+    if not path or is_device(full):
+        return [path and full[:-1]]
+    root = next(root for root in _views if full.startswith(root))
+    return [_views[root], *full[len(root) :].split(os.sep)[:-1]]
+
+
+def _make_own(path: str) -> None:
+    """Replaces a link by a copy of its file, or by a directory of links."""
+    try:
+        if is_device(path) or not modes.S_ISLNK(lstat(path).st_mode):
+            return
+    except OSError:
+        return  # the caller's operation creates the file or reports the error
+    original = readlink(path)
+    try:
+        mode = stat(original).st_mode
+    except FileNotFoundError:
+        mode = 0
+    if modes.S_ISDIR(mode):
+        names = listdir(original)
+        unlink(path)
+        mkdir(path)
+        for name in names:
+            symlink(os.path.join(original, name), os.path.join(path, name))
+    elif modes.S_ISREG(mode):
+        with real_open(original, "rb") as source:
+            unlink(path)
+            with real_open(path, "wb") as copy:
+                copy.writelines(iter(lambda: source.read(1 << 20), b""))
+    else:
+        unlink(path)
+
+
+def to_read(path: str) -> str:
+    """The real path for reading."""
+    return os.path.join(*_locate(path))
+
+
+def to_write(path: str) -> str:
+    """The real path for creating, changing or removing. No link leads from it to the user's files."""
+    real = ""
+    for name in _locate(path):
+        real = os.path.join(real, name)
+        _make_own(real)
+    return real

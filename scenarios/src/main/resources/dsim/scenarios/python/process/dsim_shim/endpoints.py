@@ -1,0 +1,229 @@
+"""What Linux knows of a socket: buffers, state and pending error. dsim's events change it."""
+
+from __future__ import annotations
+
+import _socket
+import errno
+import itertools
+import os
+from _socket import SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
+from collections import deque
+from collections.abc import Callable
+
+from . import channel, names
+from .names import Address
+
+FIRST_DESCRIPTOR = 500
+"""Real files have lower ones."""
+
+WRITE_MAX = 1 << 20
+
+_FAILURES = {
+    "REFUSED": errno.ECONNREFUSED,
+    "RESET": errno.ECONNRESET,
+    "TIMED_OUT": errno.ETIMEDOUT,
+    "UNRESOLVED": errno.ENETUNREACH,
+}
+
+descriptors: dict[int, Endpoint] = {}
+multicast_groups: set[str] = set()
+
+_bound: dict[int, Endpoint] = {}
+_numbers = itertools.count(1)
+
+
+def error(number: int) -> OSError:
+    return OSError(number, os.strerror(number))
+
+
+class Endpoint:
+    """Apart from the program's socket object, so that dropping that object closes the socket."""
+
+    def __init__(self, family: int, kind: int) -> None:
+        self.family = family
+        self.kind = kind
+        self.number = 0  # by which dsim knows it, once it is bound
+        self.references = 0
+        self.local: Address = (names.ANY, 0)
+        self.remote: Address | None = None
+        self.twin: Endpoint | None = None  # the other end of a socket pair
+        self.options: dict[tuple[int, int], int | bytes] = {}
+        self.stream = bytearray()
+        self.datagrams: deque[tuple[bytes, Address]] = deque()
+        self.backlog: deque[Endpoint] = deque()
+        self.error = 0
+        self.empty_reads = 0
+        self.empty_read_at = -1
+        self.is_listening = False
+        self.is_connecting = False
+        self.is_connected = False
+        self.was_connected = False
+        self.has_unreported_connect = False
+        self.has_eof = False
+        self.has_fin = False
+        self.is_shut = False
+
+    def open(self) -> int:
+        """Takes the lowest free descriptor."""
+        descriptor = next(each for each in itertools.count(FIRST_DESCRIPTOR) if each not in descriptors)
+        descriptors[descriptor] = self
+        self.references += 1
+        return descriptor
+
+    def is_idle(self) -> bool:
+        return self.kind == SOCK_STREAM and not (self.is_connected or self.is_connecting or self.is_listening)
+
+    def is_readable(self) -> bool:
+        return bool(self.stream or self.datagrams or self.backlog or self.has_eof or self.error or self.is_idle())
+
+    def is_writable(self) -> bool:
+        return not (self.is_connecting or self.is_listening)
+
+    def take_error(self) -> int:
+        number, self.error = self.error, 0
+        return number
+
+    def raise_error(self) -> None:
+        if self.error:
+            raise error(self.take_error())
+
+    def has_option(self, option: int) -> bool:
+        return bool(self.options.get((SOL_SOCKET, option)))
+
+    def bind(self, address: Address, *, is_implicit: bool = False) -> None:
+        if is_implicit:
+            reuse = "IMPLICIT"
+        elif self.has_option(_socket.SO_REUSEPORT):
+            reuse = "PORT"
+        else:
+            reuse = "ADDRESS" if self.has_option(_socket.SO_REUSEADDR) else "NONE"
+        number = next(_numbers)
+        reply = channel.ask("bind", number, "STREAM" if self.kind == SOCK_STREAM else "DATAGRAM", *address, reuse)
+        if reply == "EADDRNOTAVAIL":
+            names.warn_unknown(address[0])
+        if not reply.isdigit():
+            raise error(getattr(errno, reply))
+        self.number, self.local = number, (address[0], int(reply))
+        _bound[number] = self
+
+    def bind_to_send(self) -> None:
+        if not self.number:
+            self.bind(self.local, is_implicit=True)
+
+    def connect(self, remote: Address) -> None:
+        self.bind_to_send()
+        self.remote = remote
+        if self.kind == SOCK_DGRAM:
+            self.is_connected = True
+        else:
+            self.is_connecting, self.has_eof, self.error = True, False, 0
+            channel.send("connect", self.number, *remote)
+
+    def source(self) -> Address:
+        if self.remote and self.local[0] == names.ANY:
+            return names.LOOPBACK if self.remote[0].startswith("127.") else names.own_ip, self.local[1]
+        return self.local
+
+    def write(self, data: bytes) -> None:
+        self.raise_error()
+        if self.is_shut or not self.is_connected or (self.twin and not self.twin.references):
+            raise error(errno.EPIPE)
+        if self.twin:
+            self.twin.stream += data
+            return
+        for start in range(0, len(data), WRITE_MAX):
+            channel.send("write", self.number, data[start : start + WRITE_MAX].hex())
+
+    def shut_writing(self) -> None:
+        if self.twin:
+            self.twin.has_eof = True
+        elif self.kind == SOCK_STREAM:
+            channel.send("shutdown", self.number)
+        self.is_shut = True
+        self.is_connected = not self.has_fin
+
+    def has_unread(self) -> bool:
+        return bool(self.stream) or (self.number < 0 and not self.references)
+
+    def release(self) -> None:
+        """Drops a descriptor, or a call that was waiting. The last one closes the socket."""
+        self.references -= 1
+        if not self.references:
+            linger = self.options.get((SOL_SOCKET, _socket.SO_LINGER))
+            is_abortive = isinstance(linger, bytes) and any(linger[:4]) and not any(linger[4:])
+            self.unbind(resets=bool(self.stream) or is_abortive)
+
+    def unbind(self, *, resets: bool) -> None:
+        if _bound.pop(self.number, None):
+            channel.send("close", self.number, int(resets))
+        if self.twin:
+            self.twin.has_eof = True
+        self.number, self.is_listening = 0, False
+        while self.backlog:
+            self.backlog.popleft().unbind(resets=True)
+
+    # Events
+
+    def on_accepted(self, number: str, local_ip: str, remote_ip: str, remote_port: str) -> None:
+        accepted = _bound[int(number)] = Endpoint(self.family, SOCK_STREAM)
+        accepted.number = int(number)
+        accepted.local, accepted.remote = (local_ip, self.local[1]), (remote_ip, int(remote_port))
+        accepted.on_connected()
+        self.backlog.append(accepted)
+
+    def on_connected(self) -> None:
+        self.is_connecting, self.is_connected, self.was_connected = False, True, True
+
+    def on_received(self, ip: str, port: str, to_ip: str, data: str) -> None:
+        if self.kind == SOCK_STREAM:
+            self.stream += bytes.fromhex(data)
+        elif self._takes_datagram(ip, int(port), to_ip):
+            self.datagrams.append((bytes.fromhex(data), (ip, int(port))))
+
+    def _takes_datagram(self, ip: str, port: int, to_ip: str) -> bool:
+        if self.remote:
+            return self.remote[1] == port and (self.remote[0] in (ip, names.own_ip) or ip == names.LOOPBACK)
+        return to_ip in multicast_groups or not names.is_multicast(to_ip)
+
+    def on_eof(self) -> None:
+        self.has_eof = self.has_fin = True
+        self.is_connected = not self.is_shut
+
+    def on_unreachable(self) -> None:
+        if self.is_connected:
+            self.error = errno.ECONNREFUSED
+
+    def on_failed(self, reason: str) -> None:
+        self.error = errno.EPIPE if self.has_fin and reason == "RESET" else _FAILURES[reason]
+        self.has_eof = self.was_connected
+        self.is_connecting = self.is_connected = False
+
+
+EVENTS: dict[str, Callable[..., None]] = {
+    "accepted": Endpoint.on_accepted,
+    "connected": Endpoint.on_connected,
+    "received": Endpoint.on_received,
+    "eof": Endpoint.on_eof,
+    "unreachable": Endpoint.on_unreachable,
+    "failed": Endpoint.on_failed,
+}
+
+
+def on_event(kind: str, number: str, *arguments: str) -> None:
+    EVENTS[kind](_bound[int(number)], *arguments)
+
+
+def lookup(descriptor: int) -> Endpoint:
+    if descriptor not in descriptors:
+        raise error(errno.EBADF)
+    return descriptors[descriptor]
+
+
+def close(descriptor: int) -> None:
+    if descriptor in descriptors:
+        descriptors.pop(descriptor).release()
+
+
+def with_unread_data() -> list[int]:
+    """The connections that the end of the process would reset."""
+    return [number for number, endpoint in _bound.items() if endpoint.has_unread()]

@@ -1,0 +1,50 @@
+"""Ends the run where a program would leave the simulation by accident. It does not stop one that wants to."""
+
+from __future__ import annotations
+
+import _posixsubprocess
+import os
+import signal
+import sys
+from typing import Any
+
+from . import files, reports
+from .patching import after_import, replace
+
+_EVENTS = frozenset((
+    "socket.__new__", "socket.sethostname", "os.fork", "os.forkpty", "os.exec", "os.posix_spawn", "os.system",
+    "os.kill", "os.killpg", "signal.pthread_kill",
+))  # fmt: skip
+
+_NATIVE_PACKAGES = frozenset((
+    "zmq", "grpc", "gevent", "eventlet", "uvloop", "pycurl", "pycares", "pynng", "mpi4py", "psycopg", "psycopg2",
+    "MySQLdb", "confluent_kafka",
+))  # fmt: skip
+"""They have sockets or threads of their own."""
+
+
+def _audit(event: str, arguments: tuple[Any, ...]) -> None:
+    if event in _EVENTS:
+        reports.unsupported(event)
+    elif event == "import" and arguments[0].partition(".")[0] in _NATIVE_PACKAGES:
+        reports.unsupported("import " + arguments[0])
+    elif event == "open" and arguments[2] & files.WRITE_FLAGS and not isinstance(arguments[0], int):
+        if not files.is_redirected(sys._getframe(1)):
+            reports.unsupported(f"writing {arguments[0]} without open()")
+
+
+def _refuse(module: str, cls: str, method: str, call: str) -> None:
+    after_import(module, lambda loaded: replace(getattr(loaded, cls), **{method: reports.refusal(call)}))
+
+
+def start() -> None:
+    replace(_posixsubprocess, fork_exec=reports.refusal("starting a process"))
+    replace(os, pipe=reports.refusal("os.pipe"))
+    replace(signal, sigwait=reports.refusal("signal.sigwait"))
+    _refuse("multiprocessing.process", "BaseProcess", "start", "multiprocessing.Process.start")
+    for method in ("Pool", "Queue", "Pipe", "Manager", "Lock", "RLock", "Event", "Semaphore", "Condition"):
+        _refuse("multiprocessing.context", "BaseContext", method, "multiprocessing." + method)
+    _refuse("ssl", "SSLContext", "wrap_socket", "ssl.SSLContext.wrap_socket")
+    _refuse("ssl", "SSLContext", "wrap_bio", "ssl.SSLContext.wrap_bio")
+    _refuse("tkinter", "Tk", "__init__", "tkinter.Tk")
+    sys.addaudithook(_audit)

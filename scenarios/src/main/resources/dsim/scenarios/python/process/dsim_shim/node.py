@@ -1,0 +1,114 @@
+"""The life of one process: its start, the steps between which it is idle, and its exit."""
+
+from __future__ import annotations
+
+import atexit
+import contextlib
+import faulthandler
+import gc
+import json
+import logging
+import os
+import signal
+import sys
+import time
+from typing import Any, NoReturn
+
+from . import (
+    channel,
+    clock,
+    disk,
+    endpoints,
+    entropy,
+    files,
+    guard,
+    loader,
+    names,
+    reports,
+    scheduler,
+    signals,
+    terminal,
+    threads,
+)
+from .patching import replace
+
+
+def _await_step() -> None:
+    """Applies dsim's events until it lets the program run."""
+    while True:
+        kind, *arguments = channel.receive()
+        if kind == "run":
+            uptime, seconds, nanos = map(int, arguments)
+            clock.offset = seconds * 10**9 + nanos - uptime
+            scheduler.begin_step(uptime)
+            return
+        if kind == "typed":
+            terminal.on_typed(*arguments)
+        elif kind == "end":
+            _report_threads()
+        else:
+            endpoints.on_event(kind, *arguments)
+
+
+def _idle(deadline: int) -> None:
+    channel.send("idle", deadline, *endpoints.with_unread_data())
+    _await_step()
+
+
+def _report_threads() -> NoReturn:
+    terminal.screen.end_line()
+    frames = sys._current_frames()
+    places = dict.fromkeys(reports.place(frames.get(task.real_ident)) for task in scheduler.tasks)
+    channel.send_last("waiting", *(reports.portable(place) for place in places if place))
+
+
+def _exit(status: int) -> NoReturn:
+    terminal.screen.end_line()
+    channel.send_last("exit", status & 0xFF, *endpoints.with_unread_data())
+
+
+def _prepare(setup: dict[str, Any]) -> None:
+    # dsim sends SIGTERM to a process that does not answer, and reads from this file where it was.
+    stacks = os.open(setup["stacks"], os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
+    faulthandler.register(signal.SIGTERM, stacks, chain=True)
+    os.chdir(setup["cwd"])
+    os.environ.update(setup["environment"])
+    time.tzset()
+    reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
+    disk.mount(setup["disk"], setup["cwd"], is_shared=setup["shared"])
+    scheduler.start(int(setup["seed"]), _idle)
+    entropy.start(int(setup["seed"]) + 1)
+    for module in (threads, terminal, signals, guard):
+        module.start()
+    replace(os, _exit=_exit)
+
+
+def _run_main(setup: dict[str, Any]) -> int:
+    try:
+        loader.run_main(setup["script"], setup["module"], setup["arguments"])
+    except SystemExit as request:
+        if request.code is None or isinstance(request.code, int):
+            return request.code or 0
+        print(request.code, file=sys.stderr)
+        return 1
+    except BaseException as error:
+        reports.exception(error)
+        return 1
+    return 0
+
+
+def run(descriptor: int) -> NoReturn:
+    channel.connect(descriptor)
+    setup = json.loads(channel.decode(channel.ask("started", os.getpid())))
+    _prepare(setup)
+    _await_step()
+    replace(logging, _startTime=time.time_ns() if sys.version_info >= (3, 13) else time.time())
+    status = _run_main(setup)
+    with contextlib.suppress(SystemExit, KeyboardInterrupt):  # of a signal handler
+        threads.join_all()
+    atexit._run_exitfuncs()
+    gc.collect()  # asyncio reports the exception of a task when it is collected
+    files.flush_all()
+    with contextlib.suppress(AttributeError, ValueError):
+        sys.stdout.flush()
+    _exit(status)

@@ -1,0 +1,67 @@
+"""Replaces parts of the standard library."""
+
+from __future__ import annotations
+
+import gc
+import sys
+import types
+from collections.abc import Callable
+from importlib.machinery import SourceFileLoader
+from typing import Any
+
+_hooks: dict[str, list[Callable[[Any], None]]] = {}
+
+
+class Builtin:
+    """A function that, like one written in C, does not become a method when a class stores it."""
+
+    def __init__(self, name: str, function: Callable[..., Any]) -> None:
+        self.__name__ = self.__qualname__ = name
+        self._function = function
+
+    def __call__(self, /, *args: Any, **options: Any) -> Any:
+        return self._function(*args, **options)
+
+
+def replace(owner: object, /, **replacements: object) -> None:
+    """Sets attributes of a module or class."""
+    for name, value in replacements.items():
+        is_builtin = isinstance(owner, types.ModuleType) and isinstance(value, types.FunctionType)
+        setattr(owner, name, Builtin(name, value) if is_builtin and callable(value) else value)
+
+
+def replace_in_c_class(owner: type, /, **replacements: object) -> None:
+    """Sets attributes of an immutable class. A subclass in its place would print and pickle differently."""
+    gc.get_referents(vars(owner))[0].update(replacements)
+    getattr(sys, "_clear_internal_caches", sys._clear_type_cache)()
+
+
+def hide(*modules: str) -> None:
+    """Hides modules written in C, so that the library uses its Python versions."""
+    loaded: dict[str, Any] = sys.modules
+    loaded.update(dict.fromkeys(modules))
+
+
+def after_import(name: str, hook: Callable[[Any], None]) -> None:
+    """Calls the hook with a module of the library as soon as it is imported."""
+    if name in sys.modules:
+        hook(sys.modules[name])
+    else:
+        _hooks.setdefault(name, []).append(hook)
+
+
+def forget(name: str) -> None:
+    """Forgets a module of the library, because the program has one of that name."""
+    _hooks.pop(name, None)
+    sys.modules.pop(name, None)
+
+
+def install() -> None:
+    execute = SourceFileLoader.exec_module
+
+    def exec_module(loader: SourceFileLoader, module: types.ModuleType) -> None:
+        execute(loader, module)
+        for hook in _hooks.pop(module.__name__, ()):
+            hook(module)
+
+    replace(SourceFileLoader, exec_module=exec_module)

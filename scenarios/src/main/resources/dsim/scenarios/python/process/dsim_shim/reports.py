@@ -1,0 +1,116 @@
+"""Reports exceptions, warnings and unsupported calls to dsim, each with its place in the program."""
+
+from __future__ import annotations
+
+import linecache
+import os
+import re
+import sys
+import traceback
+from collections.abc import Callable
+from types import FrameType
+from typing import Any, NoReturn
+
+from . import channel
+from .patching import after_import, replace
+
+TEXT_MAX = 2000
+FRAMES_MAX = 12
+
+_SHIM = os.path.dirname(__file__) + os.sep
+_LIBRARY = os.path.dirname(os.__file__) + os.sep
+_MEMORY_ADDRESS = re.compile(r"(?<= at 0x)[0-9a-f]{9,}")
+
+folder = ""
+"""The working directory at the start."""
+
+_warnings: set[str] = set()
+
+
+def is_program(path: str) -> bool:
+    """Whether a source file belongs to the program, and not to a library."""
+    return not (path.startswith((_SHIM, _LIBRARY, "<")) or "/site-packages/" in path or "/dist-packages/" in path)
+
+
+def portable(text: str) -> str:
+    """The text as a word of the channel, without what differs between processes and machines."""
+    text = text.replace(_SHIM, "dsim_shim/").replace(_LIBRARY, "")
+    if folder != os.sep:
+        text = text.replace(folder + os.sep, "").replace(folder, ".")
+    return channel.encode(_MEMORY_ADDRESS.sub("0", text)[:TEXT_MAX])
+
+
+def _position(path: str, line: int | None) -> str:
+    return f"{os.path.relpath(path, folder)}:{line}"
+
+
+def place(frame: FrameType | None) -> str:
+    """The innermost line of the program on a stack; empty if there is none."""
+    while frame and not is_program(frame.f_code.co_filename):
+        frame = frame.f_back
+    return _position(frame.f_code.co_filename, frame.f_lineno) if frame else ""
+
+
+def _here() -> str:
+    return place(sys._getframe()) or "a thread of a library"
+
+
+def warn(text: str) -> None:
+    """Warns once for each line of the program."""
+    where = _here()
+    if where not in _warnings:
+        _warnings.add(where)
+        channel.send("warning", portable(f"{where}: {text}"))
+
+
+def unsupported(call: str) -> NoReturn:
+    """Ends the run. An exception could be caught, and the result would be wrong."""
+    channel.send_last("unsupported", portable(call), portable(_here()))
+
+
+def refusal(call: str) -> Callable[..., NoReturn]:
+    """A function to put in the place of an unsupported one."""
+    return lambda *_args, **_options: unsupported(call)
+
+
+def exception(error: BaseException) -> None:
+    """Reports an exception that the program has not caught."""
+    frames = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
+    if isinstance(error, SyntaxError) and error.filename and error.lineno:
+        frames.append((error.filename, error.lineno))
+    own = [frame for frame in frames if is_program(frame[0])][-FRAMES_MAX:]
+    try:
+        message = str(error)
+    except Exception:
+        message = ""
+    channel.send(
+        "exception",
+        portable(type(error).__name__ + (message and ": " + message)),
+        portable(_position(*own[-1]) if own else _here()),
+        *(portable(f"{_position(*frame)}  {linecache.getline(*frame).strip()}") for frame in own),
+    )
+
+
+def _report_handlers(socketserver: Any) -> None:
+    def handle_error(*_: object) -> None:
+        if error := sys.exc_info()[1]:
+            exception(error)
+
+    replace(socketserver.BaseServer, handle_error=handle_error)
+
+
+def _report_tasks(asyncio: Any) -> None:
+    log = asyncio.BaseEventLoop.default_exception_handler
+
+    def handler(loop: object, context: dict[str, Any]) -> None:
+        if isinstance(context.get("exception"), Exception):
+            exception(context["exception"])
+        else:
+            log(loop, context)
+
+    replace(asyncio.BaseEventLoop, default_exception_handler=handler)
+
+
+def install() -> None:
+    after_import("socketserver", _report_handlers)
+    after_import("asyncio", _report_tasks)

@@ -1,0 +1,365 @@
+"""Takes the place of `_socket.socket`, the class that `socket.socket` extends."""
+
+from __future__ import annotations
+
+import _socket
+import errno
+import operator
+import sys
+from _socket import AF_INET, AF_INET6, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from . import channel, endpoints, names, reports, scheduler
+from .endpoints import Endpoint, error
+from .patching import after_import, replace
+
+DATAGRAM_MAX = 65507
+SEND_WORK = 10
+EMPTY_READS_MAX = 3
+
+HANDSHAKE_SECONDS = 1.0
+"""On loopback a handshake is over when `connect` returns. Programs rely on it, so their next call waits for it."""
+
+_NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
+_KIND_FLAGS = _NONBLOCK | getattr(_socket, "SOCK_CLOEXEC", 0)
+
+
+def _bytes(data: Any) -> bytes:
+    try:
+        return bytes(memoryview(data))
+    except TypeError:
+        raise TypeError(f"a bytes-like object is required, not '{type(data).__name__}'") from None
+
+
+class Socket:
+    __slots__ = ("_dsim_descriptor", "_dsim_endpoint", "_dsim_timeout")
+
+    def __init__(self, family: int = AF_INET, type: int = SOCK_STREAM, proto: int = 0, fileno: int | None = None):
+        self._dsim_timeout = _socket.getdefaulttimeout()
+        if fileno is None:
+            kind = int(type) & ~_KIND_FLAGS
+            if family not in (AF_INET, AF_INET6) or kind not in (SOCK_STREAM, SOCK_DGRAM):
+                reports.unsupported(f"socket({getattr(family, 'name', family)}, {getattr(type, 'name', type)})")
+            if type & _NONBLOCK:
+                self._dsim_timeout = 0.0
+            fileno = Endpoint(int(family), kind).open()
+        self._dsim_endpoint = endpoints.lookup(fileno)
+        self._dsim_descriptor = fileno
+
+    family = property(lambda self: self._dsim_endpoint.family)
+    type = property(lambda self: self._dsim_endpoint.kind)
+    proto = property(lambda _: 0)
+    timeout = property(lambda self: self._dsim_timeout)
+
+    def __open(self) -> Endpoint:
+        return endpoints.lookup(self._dsim_descriptor)
+
+    def __after_handshake(self) -> Endpoint:
+        endpoint = self.__open()
+        scheduler.wait(lambda: not endpoint.is_connecting, HANDSHAKE_SECONDS)
+        return endpoint
+
+    def __blocking(self, is_ready: Callable[[], object], action: Callable[[], Any], flags: int = 0) -> Any:
+        """Waits, then acts. As on Linux, the socket stays open meanwhile, even if another thread closes it."""
+        endpoint = self.__open()
+        timeout = 0 if flags & MSG_DONTWAIT and not self._dsim_timeout else self._dsim_timeout
+        endpoint.references += 1
+        try:
+            has_waited = scheduler.wait(is_ready, self.__kernel_timeout() if timeout is None else timeout)
+            if timeout:  # Python polls, and then uses the descriptor again
+                self.__open()
+            if not has_waited:
+                raise _socket.timeout("timed out") if timeout else error(errno.EAGAIN)
+            return action()
+        finally:
+            endpoint.release()
+
+    def __kernel_timeout(self) -> float | None:
+        value = self._dsim_endpoint.options.get((SOL_SOCKET, _socket.SO_RCVTIMEO))
+        if not isinstance(value, bytes):
+            return None
+        return int.from_bytes(value[:8], sys.byteorder) + int.from_bytes(value[8:], sys.byteorder) / 1e6 or None
+
+    def __destination(self, address: object, call: str) -> names.Address:
+        ip, port = names.parse(address, self._dsim_endpoint.family, call)
+        return names.LOOPBACK if ip == names.ANY else ip, port
+
+    # Connections
+
+    def bind(self, address: object) -> None:
+        endpoint = self.__open()
+        local = names.parse(address, endpoint.family, "bind")
+        if endpoint.number:
+            raise error(errno.EINVAL)
+        endpoint.bind(local)
+        scheduler.after_system_call()
+
+    def listen(self, _backlog: int = 0) -> None:
+        endpoint = self.__open()
+        if endpoint.kind == SOCK_DGRAM or endpoint.was_connected:
+            raise error(errno.EOPNOTSUPP if endpoint.kind == SOCK_DGRAM else errno.EINVAL)
+        if not endpoint.number:
+            endpoint.bind(endpoint.local)
+        endpoint.is_listening = True
+        channel.send("listen", endpoint.number)
+
+    def _accept(self) -> Any:
+        endpoint = self.__open()
+
+        def take() -> tuple[int, object]:
+            if not endpoint.is_listening:
+                raise error(errno.EOPNOTSUPP if endpoint.kind == SOCK_DGRAM else errno.EINVAL)
+            accepted = endpoint.backlog.popleft()
+            return accepted.open(), accepted.remote and names.present(accepted.remote, accepted.family)
+
+        return self.__blocking(lambda: endpoint.backlog or not endpoint.is_listening, take)
+
+    def connect(self, address: object) -> None:
+        endpoint = self.__open()
+        remote = self.__destination(address, "connect")
+        if endpoint.kind == SOCK_DGRAM:
+            endpoint.connect(remote)
+            return
+        if not endpoint.has_unreported_connect:
+            if endpoint.was_connected or endpoint.is_listening:
+                raise error(errno.EISCONN)
+            endpoint.connect(remote)
+            endpoint.has_unreported_connect = True
+            if self._dsim_timeout == 0:
+                raise error(errno.EINPROGRESS)
+        elif self.__after_handshake().is_connecting and self._dsim_timeout is not None:
+            raise error(errno.EALREADY)
+        self.__blocking(endpoint.is_writable, lambda: None)
+        endpoint.has_unreported_connect = False
+        if not endpoint.was_connected:
+            if endpoint.error == errno.ENETUNREACH:
+                names.warn_unknown(remote[0])
+            raise error(endpoint.take_error() or errno.ECONNABORTED)
+
+    def connect_ex(self, address: object) -> int:
+        try:
+            Socket.connect(self, address)
+        except _socket.gaierror:
+            raise
+        except OSError as failure:
+            return failure.errno or errno.EAGAIN
+        return 0
+
+    def shutdown(self, how: int) -> None:
+        endpoint = self.__after_handshake()
+        ends_reading = how != _socket.SHUT_WR
+        if endpoint.is_listening:
+            if ends_reading:
+                endpoint.unbind(resets=True)
+            return
+        endpoint.has_eof |= ends_reading
+        if not endpoint.is_connected:
+            raise error(errno.ENOTCONN)
+        if how != _socket.SHUT_RD:
+            endpoint.shut_writing()
+        if ends_reading and endpoint.references > 1:
+            scheduler.nap(1)  # a waiting reader may hold the real lock of a `makefile`, which closing needs
+
+    def detach(self) -> int:
+        descriptor, self._dsim_descriptor = getattr(self, "_dsim_descriptor", -1), -1
+        return descriptor
+
+    def close(self) -> None:
+        endpoints.close(Socket.detach(self))
+
+    __del__ = close
+
+    # Sending
+
+    def __send(self, data: bytes, flags: int, address: object) -> int:
+        scheduler.charge(SEND_WORK)
+        endpoint = self.__after_handshake()
+        if endpoint.kind == SOCK_STREAM:
+            self.__blocking(lambda: not endpoint.is_connecting, lambda: endpoint.write(data), flags)
+        else:
+            self.__send_datagram(data, endpoint.remote if address is None else self.__destination(address, "sendto"))
+        scheduler.after_system_call()
+        return len(data)
+
+    def __send_datagram(self, data: bytes, remote: names.Address | None) -> None:
+        endpoint = self._dsim_endpoint
+        if remote is None:
+            raise error(errno.EDESTADDRREQ)
+        if remote[1] == 0:
+            raise error(errno.EINVAL)
+        if len(data) > DATAGRAM_MAX:
+            raise error(errno.EMSGSIZE)
+        is_broadcast = remote[0].endswith(".255") and not names.is_multicast(remote[0])
+        if is_broadcast and not endpoint.has_option(_socket.SO_BROADCAST):
+            raise error(errno.EACCES)
+        endpoint.raise_error()
+        endpoint.bind_to_send()
+        channel.send("datagram", endpoint.number, *remote, data.hex())
+
+    def send(self, data: object, flags: int = 0) -> int:
+        return self.__send(_bytes(data), flags, None)
+
+    def sendall(self, data: object, flags: int = 0) -> None:
+        self.__send(_bytes(data), flags, None)
+
+    def sendto(self, data: object, *flags_and_address: object) -> int:
+        if len(flags_and_address) not in (1, 2):
+            raise TypeError(f"sendto() takes 2 or 3 arguments ({len(flags_and_address) + 1} given)")
+        names.parse(flags_and_address[-1], self._dsim_endpoint.family, "sendto")
+        return self.__send(_bytes(data), 0, flags_and_address[-1])
+
+    def sendmsg(self, buffers: Iterable[object], ancillary: object = (), flags: int = 0, address: object = None) -> int:
+        if ancillary:
+            reports.unsupported("sendmsg with ancillary data")
+        return self.__send(b"".join(map(_bytes, buffers)), flags, address)
+
+    # Receiving
+
+    def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, object]:
+        endpoint = self.__open()
+        if operator.index(size) < 0:
+            raise ValueError("negative buffersize in recv")
+        if endpoint.is_listening:
+            raise error(errno.ENOTCONN)
+        needed = size if flags & MSG_WAITALL and self._dsim_timeout is None else 0
+
+        def is_ready() -> bool:
+            return endpoint.is_readable() and (endpoint.has_eof or not 0 < len(endpoint.stream) < needed)
+
+        read = _read_stream if endpoint.kind == SOCK_STREAM else _read_datagram
+        data, sender = self.__blocking(is_ready, lambda: read(endpoint, size, flags), flags)
+        return data, sender
+
+    def recv(self, size: int, flags: int = 0) -> bytes:
+        return b"" if size == 0 else Socket.recvfrom(self, size, flags)[0]
+
+    def recvfrom_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> tuple[int, object]:
+        with memoryview(buffer) as whole, whole.cast("B") as view:
+            if nbytes > len(view):
+                raise ValueError("buffer too small for requested bytes")
+            data, sender = Socket.recvfrom(self, nbytes or len(view), flags) if view else (b"", None)
+            view[: len(data)] = data
+        return len(data), sender
+
+    def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
+        return Socket.recvfrom_into(self, buffer, nbytes, flags)[0]
+
+    def recvmsg(self, size: int, _ancillary: int = 0, flags: int = 0) -> tuple[bytes, list[object], int, object]:
+        data, sender = Socket.recvfrom(self, size, flags)
+        return data, [], 0, sender
+
+    # Properties
+
+    def fileno(self) -> int:
+        return self._dsim_descriptor
+
+    def getsockname(self) -> object:
+        endpoint = self.__open()
+        return "" if endpoint.twin else names.present(endpoint.source(), endpoint.family)
+
+    def getpeername(self) -> object:
+        endpoint = self.__after_handshake()
+        if not endpoint.is_connected:
+            raise error(errno.ENOTCONN)
+        return names.present(endpoint.remote, endpoint.family) if endpoint.remote else ""
+
+    def setsockopt(self, level: int, option: int, value: object) -> None:
+        self.__open().options[level, option] = int(value) if isinstance(value, int) else _bytes(value)
+        if (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
+            endpoints.multicast_groups.add(_socket.inet_ntoa(_bytes(value)[:4]))
+        elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_DROP_MEMBERSHIP):
+            endpoints.multicast_groups.discard(_socket.inet_ntoa(_bytes(value)[:4]))
+
+    def getsockopt(self, level: int, option: int, size: int = 0) -> int | bytes:
+        endpoint = self.__open()
+        if (level, option) == (SOL_SOCKET, _socket.SO_ERROR):
+            return self.__after_handshake().take_error()
+        defaults = {
+            (SOL_SOCKET, _socket.SO_TYPE): endpoint.kind,
+            (SOL_SOCKET, _socket.SO_ACCEPTCONN): int(endpoint.is_listening),
+            (SOL_SOCKET, _socket.SO_RCVBUF): 212992,
+            (SOL_SOCKET, _socket.SO_SNDBUF): 212992,
+        }
+        value = endpoint.options.get((level, option), defaults.get((level, option), 0))
+        return value.to_bytes(size, sys.byteorder) if size and isinstance(value, int) else value
+
+    def settimeout(self, seconds: float | None) -> None:
+        if seconds is not None and seconds < 0:
+            raise ValueError("Timeout value out of range")
+        self.__open()
+        self._dsim_timeout = None if seconds is None else float(seconds)
+
+    def gettimeout(self) -> float | None:
+        return self._dsim_timeout
+
+    def setblocking(self, flag: bool) -> None:
+        Socket.settimeout(self, None if flag else 0)
+
+    def getblocking(self) -> bool:
+        return self._dsim_timeout != 0
+
+
+def _read_datagram(endpoint: Endpoint, size: int, flags: int) -> tuple[bytes, object]:
+    endpoint.raise_error()
+    if not endpoint.datagrams:
+        return b"", None
+    data, sender = endpoint.datagrams[0] if flags & MSG_PEEK else endpoint.datagrams.popleft()
+    return data[:size], names.present(sender, endpoint.family)
+
+
+def _read_stream(endpoint: Endpoint, size: int, flags: int) -> tuple[bytes, object]:
+    data = bytes(endpoint.stream[:size])
+    if not endpoint.stream:
+        if not endpoint.has_fin:
+            endpoint.raise_error()
+        if not (endpoint.has_eof or endpoint.has_unreported_connect):
+            raise error(errno.ENOTCONN)
+        _slow_down(endpoint)
+    elif not flags & MSG_PEEK:
+        del endpoint.stream[:size]
+    return data, None
+
+
+def _slow_down(endpoint: Endpoint) -> None:
+    """Lets time pass for a thread that reads the end of a stream again and again without waiting in between."""
+    is_repeated = endpoint.empty_read_at == scheduler.step_time
+    endpoint.empty_reads = endpoint.empty_reads + 1 if is_repeated else 1
+    if endpoint.empty_reads > EMPTY_READS_MAX:
+        reports.warn("busy loop: it reads a closed connection again and again")
+        if scheduler.current.multiplexes:
+            scheduler.nap(50 * scheduler.MILLISECOND)
+        else:
+            scheduler.nap(min(endpoint.empty_reads**2, 1000) * scheduler.MILLISECOND)
+    endpoint.empty_read_at = scheduler.step_time
+
+
+def _socketpair(family: int = _socket.AF_UNIX, kind: int = SOCK_STREAM, _proto: int = 0) -> tuple[Socket, Socket]:
+    if kind != SOCK_STREAM:
+        reports.unsupported("socketpair for datagrams")
+    one, other = Endpoint(family, kind), Endpoint(family, kind)
+    one.twin, other.twin = other, one
+    one.on_connected()
+    other.on_connected()
+    return Socket(fileno=one.open()), Socket(fileno=other.open())
+
+
+def _avoid_real_descriptors(socket: Any) -> None:
+    replace(
+        socket.socket,
+        sendfile=socket.socket._sendfile_use_send,
+        get_inheritable=lambda _socket: False,
+        set_inheritable=lambda _socket, _flag: None,
+    )
+
+
+def install() -> None:
+    replace(
+        _socket,
+        socket=Socket,
+        SocketType=Socket,
+        socketpair=_socketpair,
+        dup=lambda descriptor: endpoints.lookup(descriptor).open(),
+        close=endpoints.close,
+    )
+    after_import("socket", _avoid_real_descriptors)

@@ -1,0 +1,98 @@
+"""Standard input and output. Input comes from the scenario and never ends; output goes to dsim line by line."""
+
+from __future__ import annotations
+
+import io
+import os
+import sys
+from os import read, write
+from typing import Any
+
+from . import channel, reports, scheduler
+from .patching import after_import, replace
+
+UNFINISHED_MAX = 1 << 14
+
+typed = bytearray()
+
+
+class Lines:
+    """Reports the lines of an output."""
+
+    def __init__(self, file: str) -> None:
+        self._file = file
+        self._unfinished = ""
+
+    def write(self, text: str) -> None:
+        *lines, self._unfinished = (self._unfinished + text).replace("\r", "\n").split("\n")
+        for line in lines:
+            if line.strip():
+                channel.send("print", reports.portable(self._file), reports.portable(line))
+        if len(self._unfinished) > UNFINISHED_MAX:
+            self.end_line()
+
+    def end_line(self) -> None:
+        self.write("\n")
+
+
+screen = Lines("")
+
+
+def _read(size: int) -> bytes:
+    screen.end_line()  # the prompt
+    scheduler.wait(lambda: typed)
+    line = bytes(typed[: min(size, typed.index(b"\n") + 1)])
+    del typed[: len(line)]
+    return line
+
+
+def _write(data: bytes) -> int:
+    screen.write(data.decode("utf-8", "replace"))
+    if data.endswith(b"\n"):
+        scheduler.after_system_call()
+    return len(data)
+
+
+class Device(io.RawIOBase):
+    """Unbuffered, since a buffer has a real lock, which a waiting thread would keep."""
+
+    def __init__(self, descriptor: int) -> None:
+        self._descriptor = descriptor
+        self.name = ("<stdin>", "<stdout>", "<stderr>")[descriptor]
+
+    def fileno(self) -> int:
+        return self._descriptor
+
+    def readable(self) -> bool:
+        return self._descriptor == 0
+
+    def writable(self) -> bool:
+        return self._descriptor != 0
+
+    def readinto(self, buffer: Any) -> int:
+        data = _read(len(buffer))
+        buffer[: len(data)] = data
+        return len(data)
+
+    def write(self, data: Any) -> int:
+        return _write(bytes(data))
+
+
+def text_stream(descriptor: int) -> io.TextIOWrapper[Any]:
+    device: Any = Device(descriptor)
+    return io.TextIOWrapper(device, "utf-8", "backslashreplace", write_through=True)
+
+
+def on_typed(line: str) -> None:
+    typed.extend(bytes.fromhex(line) + b"\n")
+
+
+def start() -> None:
+    for descriptor, name in enumerate(("stdin", "stdout", "stderr")):
+        replace(sys, **dict.fromkeys((name, f"__{name}__"), text_stream(descriptor)))
+    replace(
+        os,
+        read=lambda descriptor, size: _read(size) if descriptor == 0 else read(descriptor, size),
+        write=lambda descriptor, data: _write(bytes(data)) if descriptor in (1, 2) else write(descriptor, data),
+    )
+    after_import("getpass", lambda module: replace(module, getpass=lambda prompt="Password: ": input(prompt)))

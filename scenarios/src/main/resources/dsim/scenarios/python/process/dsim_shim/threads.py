@@ -1,0 +1,146 @@
+"""Threads and locks on the scheduler. Conditions, events, queues and pools of the library are built on them."""
+
+from __future__ import annotations
+
+import _thread
+import importlib
+import itertools
+import sys
+from _thread import get_ident, start_new_thread
+from collections.abc import Callable
+from typing import Any
+
+from . import channel, reports, scheduler
+from .patching import hide, replace
+
+THREADS_MAX = 2000
+
+_threading: Any
+_numbers = itertools.count(1001)
+_idents: dict[scheduler.Task, int] = {}
+
+
+class Lock:
+    def __init__(self) -> None:
+        self._is_held = False
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        seconds = 0 if not blocking else None if timeout < 0 else timeout
+        if self._is_held and (seconds == 0 or not scheduler.wait(lambda: not self._is_held, seconds)):
+            return False
+        self._is_held = True
+        return True
+
+    def release(self) -> None:
+        if not self._is_held:
+            raise RuntimeError("release unlocked lock")
+        self._is_held = False
+
+    def locked(self) -> bool:
+        return self._is_held
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
+    def _at_fork_reinit(self) -> None:
+        self._is_held = False
+
+    __enter__ = acquire_lock = acquire
+    release_lock = release
+
+
+def _ident() -> int:
+    return _idents.get(scheduler.current, 0)
+
+
+def _register(thread: Any, task: scheduler.Task) -> None:
+    thread._ident = thread._native_id = _idents[task] = next(_numbers)
+    thread._dsim_is_alive = True
+    _threading._active[thread._ident] = thread
+
+
+def _start(thread: Any) -> None:
+    if not thread._initialized:
+        raise RuntimeError("thread.__init__() not called")
+    if thread._started.is_set():
+        raise RuntimeError("threads can only be started once")
+    if len(scheduler.tasks) >= THREADS_MAX:
+        channel.send_last("limit", channel.encode(f"has more than {THREADS_MAX} threads"))
+    task = scheduler.Task()
+    start_new_thread(_bootstrap, (task,))
+    _register(thread, task)
+    thread._started.set()
+    scheduler.spawn(task)
+
+
+def _bootstrap(task: scheduler.Task) -> None:
+    """The body of a real thread. It holds no object of the program, whose finalizer would run without the baton."""
+    task.baton.acquire()
+    task.real_ident = get_ident()
+    try:
+        _run(_threading._active[_ident()])
+    finally:
+        del _threading._active[_ident()]
+        del _idents[task]
+        scheduler.finish()
+
+
+def _run(thread: Any) -> None:
+    try:
+        thread.run()
+    except SystemExit:
+        pass
+    except BaseException as error:
+        reports.exception(error)
+        _threading.excepthook(_threading.ExceptHookArgs([*sys.exc_info(), thread]))
+    finally:
+        thread._dsim_is_alive = False
+
+
+def _is_alive(thread: object) -> bool:
+    return getattr(thread, "_dsim_is_alive", False)
+
+
+def _join(thread: Any, timeout: float | None = None) -> None:
+    if not thread._started.is_set():
+        raise RuntimeError("cannot join thread before it is started")
+    if thread is _threading.current_thread():
+        raise RuntimeError("cannot join current thread")
+    scheduler.wait(lambda: not _is_alive(thread), timeout)
+
+
+def _describe(thread: Any) -> str:
+    state = f"{'started' if _is_alive(thread) else 'stopped'} {thread.ident}" if thread.ident else "initial"
+    return f"<{type(thread).__name__}({thread.name}, {state})>"
+
+
+def start_daemon(function: Callable[..., object], args: tuple[Any, ...], kwargs: dict[str, Any] | None = None) -> int:
+    thread = _threading.Thread(target=function, name="Dummy", args=args, kwargs=kwargs, daemon=True)
+    thread.start()
+    return int(thread.ident)
+
+
+def start() -> None:
+    """Numbers the main thread. `fork` still needed its real identity."""
+    _threading._active.clear()
+    _register(_threading.main_thread(), scheduler.main)
+    for module in (_threading, _thread):
+        replace(module, get_ident=_ident, get_native_id=_ident)
+
+
+def join_all() -> None:
+    """What the interpreter does when the main thread has ended."""
+    _threading.main_thread()._dsim_is_alive = False
+    for function in reversed(_threading._threading_atexits):
+        function()
+    scheduler.wait(lambda: all(thread.daemon or not _is_alive(thread) for thread in _threading._active.values()))
+
+
+def install() -> None:
+    global _threading
+    hide("_queue")
+    _threading = importlib.import_module("threading")
+    replace(_threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, excepthook=lambda _arguments: None)
+    replace(_threading, local=importlib.import_module("_threading_local").local)
+    replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
+    replace(_thread, allocate_lock=Lock, allocate=Lock, start_new_thread=start_daemon, start_new=start_daemon)
