@@ -21,6 +21,7 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.Divergence;
 import dsim.scenarios.cli.record.NamedRun;
+import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.ReplayReport;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -81,6 +82,9 @@ final class DiffCommand implements Callable<Integer> {
     @Mixin
     private ReportOptions files = new ReportOptions();
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     DiffCommand(Console console) {
         this.console = console;
     }
@@ -134,10 +138,10 @@ final class DiffCommand implements Callable<Integer> {
             changed = each.startsWith(SEED) ? changed.withSeed(each.substring(SEED.length())) : changed.withSet(each);
         }
         ScenarioSource source = new ScenarioSource(console);
-        Side a = Side.of("A", NamedRun.of(console, source, names.get(0), both), set);
+        Side a = Side.of("A", NamedRun.of(console, source, names.get(0), both, consent), set);
         Side b = Side.of(
                 "B",
-                NamedRun.of(console, source, names.get(names.size() - 1), changed),
+                NamedRun.of(console, source, names.get(names.size() - 1), changed, consent),
                 ImmutableList.copyOf(Iterables.concat(set, change)));
         Document report = report(a, b);
         files.print(console, report);

@@ -15,6 +15,7 @@ import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.NamedRun;
+import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.EventFilter;
 import dsim.scenarios.diagram.GraphMl;
@@ -40,6 +41,7 @@ import java.util.function.Function;
 import org.jgrapht.Graph;
 import org.jgrapht.graph.DefaultEdge;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -106,6 +108,9 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of a scenario.")
     private List<String> set = new ArrayList<>();
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     ExportCommand(Console console) {
         this.console = console;
     }
@@ -131,7 +136,8 @@ final class ExportCommand implements Callable<Integer> {
                 console,
                 new ScenarioSource(console),
                 run,
-                new Overrides(ImmutableList.copyOf(set), seed, console.environment()));
+                new Overrides(ImmutableList.copyOf(set), seed, console.environment()),
+                consent);
         if (format.equals(OVERLAY)) {
             Graph<String, DefaultEdge> overlay = overlay(named);
             write(file, GraphMl.write(overlay));

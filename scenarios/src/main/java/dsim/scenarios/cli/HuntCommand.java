@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
 final class HuntCommand implements Callable<Integer> {
 
     private static final String SEEDS = "1..10000";
+    private static final String SEEDS_OF_PROGRAMS = "1..300";
     private static final String ALL_SEEDS = "1.." + ManyRunsOptions.RUNS_MAX;
 
     private final Console console;
@@ -49,7 +50,7 @@ final class HuntCommand implements Callable<Integer> {
             paramLabel = "A..B",
             description =
                     "Runs all these seeds, such as 1..100, and reports the failure rate; 5 is seed 5 only (default: "
-                            + SEEDS + ", until one fails).")
+                            + SEEDS + ", for Python " + SEEDS_OF_PROGRAMS + ", until one fails).")
     private Optional<String> seeds = Optional.empty();
 
     @Option(
@@ -87,7 +88,8 @@ final class HuntCommand implements Callable<Integer> {
         }
         ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
         live.check(console, reading);
-        Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : SEEDS), ManyRunsOptions.RUNS_MAX);
+        String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
+        Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
         Hunt hunt = new Hunt(
                 reading.orThrow(),
                 reading.definition().orElseThrow(),
@@ -97,7 +99,7 @@ final class HuntCommand implements Callable<Integer> {
         Optional<Duration> atMost = time.map(text -> Given.duration("--for", text));
         try (Interruption interruption = new Interruption(console)) {
             Hunt.Result result;
-            try (RunExecutor runs = options.executor().open(console, interruption);
+            try (RunExecutor runs = options.executor().open(console, hunt.scenario(), interruption);
                     Percent progress = new Percent(console, "seeds", range.seeds())) {
                 long begun = console.clock().read();
                 BooleanSupplier isOver = () -> interruption.isWanted()

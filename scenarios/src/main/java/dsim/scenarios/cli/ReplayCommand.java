@@ -15,6 +15,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.JournalReport;
+import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordedRun;
 import dsim.scenarios.cli.record.RecordingReplay;
 import dsim.scenarios.cli.record.ReplayReport;
@@ -65,6 +66,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private ReportOptions files = new ReportOptions();
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     ReplayCommand(Console console) {
         this.console = console;
     }
@@ -73,7 +77,7 @@ final class ReplayCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         files.check(console);
         if (against.isPresent()) {
-            return print(new Submissions(console, against.get()).report(all));
+            return print(new Submissions(console, against.get(), consent).report(all));
         } else if (all.size() > 1) {
             throw new UsageException("to check several records, name their scenario: --against SCENARIO");
         }
@@ -115,7 +119,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
             return RecordingReplay.isRecording(file)
                     ? new RecordingReplay(console, files).replay(file)
-                    : replay(RecordedRun.read(console, record));
+                    : replay(RecordedRun.read(console, record, consent));
         } catch (BrokenRecordException e) {
             throw new UsageException("'" + given + "' cannot be replayed: " + e.getMessage());
         }
@@ -149,6 +153,10 @@ final class ReplayCommand implements Callable<Integer> {
                 console.out().println(identical(verification));
                 PlainText corrected = new PlainText();
                 verification.correctedResults().forEach(each -> corrected.paragraph("corrected", each));
+                run.stored()
+                        .origin()
+                        .programChanges(run.scenario())
+                        .forEach(each -> corrected.paragraph("although", each));
                 console.out().print(corrected);
             }
             if (files.isAsked()) {
@@ -171,7 +179,10 @@ final class ReplayCommand implements Callable<Integer> {
                             new Paragraphs("corrected", "Corrected results", verification.correctedResults())))
                     .fact(Facts.fact("replay", identical(verification)));
         }
-        return report.next(console.call().with("replay", all.get(0).toString())).document();
+        return report.next(console.call()
+                        .with(ProgramConsent.replay(
+                                all.get(0).toString(), replay.again().scenario())))
+                .document();
     }
 
     private static String identical(Verification verification) {

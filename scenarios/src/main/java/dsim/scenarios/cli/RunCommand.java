@@ -20,6 +20,7 @@ import dsim.scenarios.cli.option.RecordPlace;
 import dsim.scenarios.cli.option.RecordPlace.Kept;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -162,7 +163,7 @@ final class RunCommand implements Callable<Integer> {
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
                 : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
-        print(report(result, timeline).wallMillis(wallMillis), kept);
+        print(report(result, timeline).wallMillis(wallMillis), kept, scenario);
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {
@@ -198,11 +199,11 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
-    private void print(RunReport report, Kept kept) {
+    private void print(RunReport report, Kept kept, Scenario scenario) {
         Document document = report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
-                                .map(directory -> ImmutableList.of("replay", directory))
+                                .map(directory -> ProgramConsent.replay(directory, scenario))
                                 .orElseGet(this::again)))
                 .document();
         if (files.isJson()) {

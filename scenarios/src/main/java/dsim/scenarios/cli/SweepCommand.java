@@ -274,7 +274,8 @@ final class SweepCommand implements Callable<Integer> {
                 console.report(
                         kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");
             }
-            try (RunExecutor runs = options.executor().open(console, interruption);
+            try (RunExecutor runs = options.executor()
+                            .open(console, plan.points().get(0).scenario(), interruption);
                     Percent progress = new Percent(console, "runs", plan.runs())) {
                 result = SweepRun.of(plan, runs, journal, new SweepRun.Watch(interruption::isWanted, progress::step));
             } catch (UncheckedIOException e) {

@@ -144,6 +144,22 @@ final class PythonFormat {
         return folder;
     }
 
+    /** Gives a scenario as written the folders of the resolved one, so that it can be saved in the directory of the loader. */
+    static Tree.Mapping withFoldersOf(Tree.Mapping resolved, Tree.Mapping written) {
+        Tree.Mapping groups = child(resolved, "nodes");
+        for (String name : groups.entries().keySet()) {
+            child(groups, name).text(FOLDER.name()).ifPresent(folder -> {
+                SourceRange place = SourceRange.beginningOf(Source.commandLine(folder));
+                child(child(written, "nodes"), name).put(FOLDER.name(), place, new Tree.Leaf(place, folder, true));
+            });
+        }
+        return written;
+    }
+
+    private static Tree.Mapping child(Tree.Mapping parent, String key) {
+        return (Tree.Mapping) parent.value(key).orElseThrow();
+    }
+
     private static String within(String folder, String file) {
         return folder.equals(".") ? file : ScenarioTree.beside(folder + "/", file);
     }

@@ -9,6 +9,7 @@ import dsim.actor.Address;
 import dsim.scenarios.model.Reach;
 import dsim.scenarios.python.Template;
 import dsim.scenarios.schema.Parameter;
+import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.Scope;
 import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
@@ -52,6 +53,8 @@ final class ReachFormat {
             ValueTypes.maybe(PythonFormat.TEMPLATE),
             "where programs reach an actor (default: that of 'serve')");
 
+    private static final Parameter<Boolean> ANY_HOST = Parameter.of("any-host", ValueTypes.BOOLEAN, "true", "");
+
     private ReachFormat() {}
 
     /** Reads the keys. What is invalid is reported and left out. */
@@ -74,6 +77,15 @@ final class ReachFormat {
                             text);
                 }));
         return new Reach(names, ImmutableMap.copyOf(ports));
+    }
+
+    /** A program has a loopback address and one of its own, so a server that checks the host of its clients accepts any. */
+    static void acceptAnyHost(Tree.Mapping params, Parameters declared, Scope scope) {
+        if (declared.names().contains(ANY_HOST.name())
+                && PythonFormat.hasPrograms(scope)
+                && params.value(ANY_HOST.name()).isEmpty()) {
+            ANY_HOST.read(params, scope);
+        }
     }
 
     private static void expand(

@@ -102,7 +102,10 @@ public final class ScenarioReader {
                         diagnostics.warnings(),
                         Optional.of(ResolvedText.withSources(tree)),
                         Optional.of(ResolvedText.of(tree)),
-                        Optional.of(new ScenarioDraft(written, format.keys(), draft -> compile(name, draft, files))),
+                        Optional.of(new ScenarioDraft(
+                                PythonFormat.withFoldersOf(tree, written),
+                                format.keys(),
+                                draft -> compile(name, draft, files))),
                         ResolvedText.sources(tree));
     }
 

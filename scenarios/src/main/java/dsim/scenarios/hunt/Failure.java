@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.python.ProgramObservation;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * A failed check of a run. Two runs fail alike if the same check fails on the same subject.
  *
  * @param check its name
- * @param subject the node that it is about, and the type of an exception; if it is about none, the explanation without numbers
+ * @param subject the node that it is about, and the type or place of an exception; if it is about none, the explanation without numbers
  * @param role of that node at that moment, such as {@code leader}; else its group; empty if there is no node
  * @param atNanos when the check failed
  * @param explanation why
@@ -45,6 +46,9 @@ public record Failure(String check, String subject, String role, long atNanos, S
     }
 
     private static String subject(Verdict verdict, RunResult result) {
+        if (verdict.cause().map(TraceEvent::subject).orElse("") instanceof ProgramObservation.Raised raised) {
+            return verdict.node().host() + " " + raised.place();
+        }
         String node = verdict.node().equals(TraceEvent.noNode())
                 ? verdict.explanation().replaceAll("\\S*\\d\\S*", "#")
                 : verdict.node().host();

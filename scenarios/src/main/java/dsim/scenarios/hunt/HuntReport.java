@@ -123,7 +123,8 @@ public final class HuntReport {
                     "notes",
                     "Notes",
                     ImmutableList.of(Numbers.counted(result.vacuous(), "run")
-                            + " passed, but a planned fault or all random ones had no effect")));
+                            + " passed, but a planned fault or all random ones had no effect"
+                            + (result.hunt().scenario().hasPrograms() ? ", or a watch rule matched no line" : ""))));
         }
         return Document.of(
                         "Hunt in " + result.hunt().scenario().name(),

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -197,8 +198,26 @@ public final class Shrinker {
         Minimizer.minimal(
                 all.nodes(),
                 left -> !left.isEmpty()
-                        && fails(all.withoutNodes(
+                        && failsWithFewerNodes(all.withoutNodes(
                                 ImmutableSet.copyOf(Sets.difference(names, ImmutableSet.copyOf(left))))));
+    }
+
+    /**
+     * The scenario does not say which nodes a program needs, and without them it fails for another reason. So the remaining
+     * programs have to work without the faults; if there are no faults, each group remains.
+     */
+    private boolean failsWithFewerNodes(ScenarioDraft candidate) {
+        Scenario before = best.result().scenario();
+        Predicate<Scenario> isComplete = calm -> before.faults().entries().isEmpty()
+                ? calm.groups().size() == before.groups().size()
+                : wanted.in(ScenarioRun.evaluate(calm, events)).isEmpty();
+        return (!before.hasPrograms()
+                        || candidate
+                                .withList(FAULTS, ImmutableList.of())
+                                .compile()
+                                .filter(isComplete)
+                                .isPresent())
+                && fails(candidate);
     }
 
     /** Replaces roles and random choices by the names of the nodes that a fault has affected. */

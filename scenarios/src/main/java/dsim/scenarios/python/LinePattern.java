@@ -3,6 +3,7 @@ package dsim.scenarios.python;
 import com.google.common.base.Strings;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds lines that contain a text, literally or as a regular expression. */
@@ -18,7 +19,7 @@ public final class LinePattern {
     public LinePattern(String text) {
         try {
             this.pattern = Pattern.compile(text);
-        } catch (java.util.regex.PatternSyntaxException e) {
+        } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "invalid regular expression (" + e.getDescription()
                             + "): put \\ before ( [ { * + ? to mean the character",

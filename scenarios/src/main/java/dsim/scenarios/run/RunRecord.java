@@ -47,7 +47,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
 
     /** The fields that do not follow from the run. */
     private static final ImmutableSet<String> INCIDENTAL =
-            ImmutableSet.of("format", "build", "revisions", "wallMillis", SEAL);
+            ImmutableSet.of("format", "build", "revisions", "programs", "wallMillis", SEAL);
 
     private static final Pattern SEALED = Pattern.compile("(\n  \"" + SEAL + "\": \")[0-9a-f]*(\"\n}\n?)$");
 
@@ -72,7 +72,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     /**
      * As {@link #text(RunResult, long)}, with more about the program than its version.
      *
-     * @param origin the first fields: {@code dsim}, and any of {@code format}, {@code build} and {@code revisions}
+     * @param origin the first fields: {@code dsim}, and any of {@code format}, {@code build}, {@code revisions} and {@code programs}
      */
     public String text(RunResult result, long wallMillis, Map<String, Object> origin) {
         return sealed(JsonPrinter.print(ImmutableMap.<String, Object>builder()

@@ -183,8 +183,19 @@ public final class RunReport {
             default ->
                 result.ledger().isVacuous()
                         ? "a fault had no effect, so the run did not test it (may-be-idle: true allows this)"
-                        : "no random fault had an effect, so the run tested none; another seed draws others";
+                        : otherVacuity();
         });
+    }
+
+    private String otherVacuity() {
+        return result.scenario().hasPrograms()
+                ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
+                : "no random fault had an effect, so the run tested none; another seed draws others";
+    }
+
+    /** Why a run of a scenario may be vacuous, as a clause. */
+    public static String withoutEffect(Scenario scenario) {
+        return (scenario.hasPrograms() ? "a fault or watch rule" : "a fault") + " had no effect";
     }
 
     /** The reason why a check passed or failed; for a failure also the last relevant event. */

@@ -3,6 +3,7 @@ package dsim.scenarios.stored;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.python.process.ProgramVersion;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.stored.migration.DefinitionMigration;
@@ -20,8 +21,10 @@ import java.util.function.UnaryOperator;
  *
  * @param format the version of the format that it was written in
  * @param revisions see {@link Correction#revisions}
+ * @param programs the Python programs of the run, if it has any
  */
-public record Origin(long format, Build build, ImmutableMap<String, Integer> revisions) {
+public record Origin(
+        long format, Build build, ImmutableMap<String, Integer> revisions, Optional<ProgramVersion> programs) {
 
     /** The version of the format in which records, recordings and journals are written. */
     private static final int FORMAT = 3;
@@ -31,12 +34,12 @@ public record Origin(long format, Build build, ImmutableMap<String, Integer> rev
 
     /** The origin of a new file about a run. */
     public static Origin of(Build build, Scenario scenario) {
-        return new Origin(FORMAT, build, Correction.revisions(scenario));
+        return new Origin(FORMAT, build, Correction.revisions(scenario), ProgramVersion.of(scenario));
     }
 
     /** The origin of a new file that only the same build continues. */
     public static Origin of(Build build) {
-        return new Origin(FORMAT, build, ImmutableMap.of());
+        return new Origin(FORMAT, build, ImmutableMap.of(), Optional.empty());
     }
 
     /**
@@ -45,8 +48,13 @@ public record Origin(long format, Build build, ImmutableMap<String, Integer> rev
      * @param formatField the name of the first one, which has the version of the format
      */
     public ImmutableMap<String, Object> json(String formatField) {
-        return ImmutableMap.of(
-                formatField, format, "dsim", build.release(), "build", build.fingerprint(), "revisions", revisions);
+        ImmutableMap.Builder<String, Object> fields = ImmutableMap.<String, Object>builder()
+                .put(formatField, format)
+                .put("dsim", build.release())
+                .put("build", build.fingerprint())
+                .put("revisions", revisions);
+        programs.ifPresent(version -> fields.put("programs", version.json()));
+        return fields.buildOrThrow();
     }
 
     /**
@@ -67,7 +75,7 @@ public record Origin(long format, Build build, ImmutableMap<String, Integer> rev
         }
         Build build = new Build(
                 JsonReader.text(fields, "dsim"), fields.get("build") instanceof String fingerprint ? fingerprint : "");
-        return new Origin(format, build, revisions.buildOrThrow());
+        return new Origin(format, build, revisions.buildOrThrow(), ProgramVersion.parse(fields.get("programs")));
     }
 
     /** Whether the file is of a later release than a build that reads it. */
@@ -126,7 +134,13 @@ public record Origin(long format, Build build, ImmutableMap<String, Integer> rev
                         + ", and this is revision " + current);
             }
         });
-        return causes.build();
+        return causes.addAll(programChanges(scenario)).build();
+    }
+
+    /** How the programs of a scenario, or Python, have changed since the file was written, one clause each. */
+    public ImmutableList<String> programChanges(Scenario scenario) {
+        return programs.flatMap(then -> ProgramVersion.of(scenario).map(then::changesIn))
+                .orElse(ImmutableList.of());
     }
 
     private Optional<EarlierRelease> earlierRelease() {
@@ -137,7 +151,9 @@ public record Origin(long format, Build build, ImmutableMap<String, Integer> rev
     @Override
     public String toString() {
         return earlierRelease()
-                .map(release -> "dsim " + build.release() + ", commit " + release.commit())
-                .orElseGet(build::toString);
+                        .map(release -> "dsim " + build.release() + ", commit " + release.commit())
+                        .orElseGet(build::toString)
+                + programs.map(then -> ", with Python " + then.python() + " and the files as they were")
+                        .orElse("");
     }
 }

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
 import dsim.document.Numbers;
 import dsim.random.Seed;
+import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.python.process.ProgramVersion;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.stored.Build;
@@ -30,7 +32,7 @@ import java.util.stream.LongStream;
  * and a JSON object with the key and the summary of one run. Incomplete and damaged lines are ignored. Not thread-safe. Only
  * one process can open the file at a time.
  *
- * <p>The key of a run is its seed and a hash of the resolved scenario. Runs of an edited scenario are therefore not reused. The
+ * <p>The key of a run is its seed and a hash of the resolved scenario and its programs. Runs of an edited scenario are therefore not reused. The
  * first line identifies the build of the program; another build leaves the file as it is.
  */
 public final class Journal implements Closeable {
@@ -200,8 +202,11 @@ public final class Journal implements Closeable {
 
     /** The key of a point: a hash of everything that determines the results of its runs, except the seed. */
     static String keyOf(SweepPoint point) {
+        String programs = ProgramVersion.of(point.scenario())
+                .map(version -> JsonPrinter.line(version.json()))
+                .orElse("");
         return Hashing.sha256()
-                .hashString(point.scenario().stop() + "\n" + point.definition(), StandardCharsets.UTF_8)
+                .hashString(point.scenario().stop() + "\n" + point.definition() + programs, StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, 32);
     }

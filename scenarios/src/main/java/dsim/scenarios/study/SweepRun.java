@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
 import dsim.reports.stats.StopRule;
 import dsim.reports.stats.Summary;
+import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -152,6 +153,10 @@ public final class SweepRun {
     }
 
     private void onFinished(Batch batch, ImmutableList<RunSummary> finished) {
+        SweepPoint point = batch.progress().point;
+        if (point.scenario().hasPrograms() && !Journal.keyOf(point).equals(batch.progress().key)) {
+            throw new ProgramException("a file of the programs was edited during the sweep: start it again");
+        }
         for (int i = 0; i < finished.size(); i++) {
             try {
                 journal.keep(batch.progress().key, finished.get(i));

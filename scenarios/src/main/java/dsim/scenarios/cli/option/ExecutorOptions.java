@@ -5,6 +5,7 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cluster.Cluster;
 import dsim.scenarios.cluster.ClusterExecutor;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.study.LocalExecutor;
 import dsim.scenarios.study.RunExecutor;
 import java.util.Optional;
@@ -45,9 +46,11 @@ public final class ExecutorOptions {
      *
      * @param interruption ends the runs
      */
-    public RunExecutor open(Console console, Interruption interruption) throws InterruptedException {
+    public RunExecutor open(Console console, Scenario scenario, Interruption interruption) throws InterruptedException {
         if (cluster.isEmpty()) {
             return new LocalExecutor(jobs.count(), interruption);
+        } else if (scenario.hasPrograms()) {
+            throw new UsageException("Python programs run only on this machine: remove --on");
         }
         Cluster connected = new SparkConnection(console, cluster.get()).open();
         interruption.stops(connected::close);

@@ -47,6 +47,9 @@ public final class LiveReport {
     }
 
     private static LivePage page(Console console, ParseResult scenario) {
+        if (scenario.orThrow().hasPrograms()) {
+            throw new UsageException("Python programs cannot run in a browser: remove --live");
+        }
         ImmutableSet<String> algorithms =
                 scenario.orThrow().algorithms().stream().map(Algorithm::name).collect(ImmutableSet.toImmutableSet());
         return LivePage.with(console.algorithms(), algorithms)

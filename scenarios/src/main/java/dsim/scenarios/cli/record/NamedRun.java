@@ -42,25 +42,31 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
      * @param overrides the values that override those of a scenario; not applicable to records
      * @throws UsageException if the run does not exist or is invalid
      */
-    public static NamedRun of(Console console, ScenarioSource source, String name, Overrides overrides) {
+    public static NamedRun of(
+            Console console, ScenarioSource source, String name, Overrides overrides, ProgramConsent consent) {
         Path file = RecordedRun.file(console, Path.of(name));
         boolean isLive = RecordingReplay.isRecording(file);
         if (!isLive && !name.endsWith(".json") && !(file.endsWith(RecordFolder.RUN) && Files.isRegularFile(file))) {
-            return ofScenario(source, name, overrides);
+            return ofScenario(source, name, overrides, consent);
         } else if (!overrides.set().isEmpty() || overrides.seed().isPresent()) {
             throw new UsageException("'" + name + "' is a record: its seed and values cannot be changed");
         }
-        return new NamedRun(name, isLive, isLive ? sinks -> replay(console, file, sinks) : ofRecord(console, name));
+        return new NamedRun(
+                name, isLive, isLive ? sinks -> replay(console, file, sinks) : ofRecord(console, name, consent));
     }
 
-    private static NamedRun ofScenario(ScenarioSource source, String name, Overrides overrides) {
+    private static NamedRun ofScenario(
+            ScenarioSource source, String name, Overrides overrides, ProgramConsent consent) {
         Scenario scenario = source.valid(name, overrides).orThrow();
+        if (scenario.hasPrograms() && !name.matches(".*\\.ya?ml")) {
+            consent.require(name); // the user may take it for a record
+        }
         return new NamedRun(name, false, sinks -> new Execution(ScenarioRun.of(scenario, sinks), Optional.empty()));
     }
 
-    private static Runner ofRecord(Console console, String name) {
+    private static Runner ofRecord(Console console, String name, ProgramConsent consent) {
         return sinks -> {
-            RecordedRun recorded = RecordedRun.read(console, Path.of(name));
+            RecordedRun recorded = RecordedRun.read(console, Path.of(name), consent);
             RunResult again = ScenarioRun.of(recorded.scenario(), sinks);
             if (again.digest().equals(recorded.record().digest())) {
                 return new Execution(again, Optional.empty());

@@ -1,11 +1,13 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
@@ -18,14 +20,19 @@ import dsim.scenarios.stored.Correction;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.StoredRecord;
 import dsim.scenarios.yaml.Diagnostic;
+import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The record of a simulated run.
@@ -69,8 +76,8 @@ public record RecordedRun(
      * @throws UsageException if the record does not exist
      * @throws BrokenRecordException if it is invalid, or of a later release
      */
-    public static RecordedRun read(Console console, Path given) throws BrokenRecordException {
-        return compile(console, given, open(console, given));
+    public static RecordedRun read(Console console, Path given, ProgramConsent consent) throws BrokenRecordException {
+        return compile(console, given, open(console, given), consent);
     }
 
     /** The first half of {@link #read}, which tells who wrote the record. */
@@ -89,14 +96,16 @@ public record RecordedRun(
     }
 
     /** The second half of {@link #read}. */
-    static RecordedRun compile(Console console, Path given, StoredRecord stored) throws BrokenRecordException {
+    static RecordedRun compile(Console console, Path given, StoredRecord stored, ProgramConsent consent)
+            throws BrokenRecordException {
         Build build = CodeFingerprint.of(console.algorithms());
         stored.origin().requireReadableBy(build);
         RunRecord record = RunRecord.parse(stored.text());
-        ParseResult reading = new ScenarioReader(console.algorithms())
-                .read(
-                        record.plan().name() + ".yaml",
-                        stored.origin().definition(record.plan().definition()));
+        String name = record.plan().name() + ".yaml";
+        String definition = stored.origin().definition(record.plan().definition());
+        ParseResult reading = stored.origin().programs().isPresent()
+                ? withPrograms(console, given, name, definition, consent)
+                : new ScenarioReader(console.algorithms()).read(name, definition);
         if (reading.scenario().isEmpty()) {
             Diagnostic first = reading.problems().get(0);
             throw new BrokenRecordException("line " + first.place().line() + " of its definition is invalid"
@@ -110,6 +119,30 @@ public record RecordedRun(
                 reading,
                 new RecordFolder(file(console, given).resolveSibling("")).events(),
                 isOfThisBuild);
+    }
+
+    /** Compiles a definition in the nearest directory above the record that has its programs, or in the working directory. */
+    private static ParseResult withPrograms(
+            Console console, Path given, String name, String definition, ProgramConsent consent)
+            throws BrokenRecordException {
+        consent.require(given);
+        ScenarioReader reader = new ScenarioReader(console.algorithms());
+        ImmutableMap<String, byte[]> scenario = ImmutableMap.of(name, definition.getBytes(StandardCharsets.UTF_8));
+        Function<Path, ParseResult> readIn =
+                directory -> reader.read(name, ResourceLoader.folder(directory, scenario), Overrides.none());
+        ParseResult reading = Stream.iterate(
+                        file(console, given).toAbsolutePath().normalize().getParent(),
+                        Objects::nonNull,
+                        Path::getParent)
+                .map(readIn)
+                .filter(each -> each.scenario().isPresent())
+                .findFirst()
+                .orElseGet(() -> readIn.apply(console.directory()));
+        if (reading.scenario().isEmpty()) {
+            throw new BrokenRecordException(reading.problems().get(0).sentence()
+                    + ". A record does not contain its programs: use it in the directory where it was made");
+        }
+        return reading;
     }
 
     /** The scenario that the record defines. */

@@ -19,6 +19,7 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
@@ -41,9 +42,11 @@ public final class Submissions {
     private final Console console;
     private final String expected;
     private final ScenarioSource source;
+    private final ProgramConsent consent;
 
     /** Creates a verification against a scenario, named as for {@code run}. */
-    public Submissions(Console console, String expected) {
+    public Submissions(Console console, String expected, ProgramConsent consent) {
+        this.consent = consent;
         this.console = console;
         this.expected = expected;
         this.source = new ScenarioSource(console);
@@ -79,6 +82,9 @@ public final class Submissions {
             throw new UsageException(
                     "'" + expected + "' is invalid",
                     reading.problemReport().lines().collect(ImmutableList.toImmutableList()));
+        }
+        if (reading.orThrow().hasPrograms()) {
+            consent.require(expected);
         }
         List<Row> rows = new ArrayList<>();
         for (Path record : records) {
@@ -140,7 +146,7 @@ public final class Submissions {
         } else if (!stored.isHashed()) {
             return Finding.unverifiable(stored.origin(), "it has the form of an earlier release, without a hash");
         }
-        RecordedRun run = RecordedRun.compile(console, record, stored);
+        RecordedRun run = RecordedRun.compile(console, record, stored, consent);
         Optional<String> other = otherScenario(run, seed);
         return other.isPresent() ? Finding.rejected(other.get()) : judge(Verification.of(run));
     }
@@ -168,7 +174,7 @@ public final class Submissions {
                 .filter(verdict -> !verdict.holds())
                 .map(verdict -> verdict.name() + " failed")
                 .collect(Collectors.joining(
-                        ", ", "", again.outcome() == Status.VACUOUS ? "a fault had no effect" : "")));
+                        ", ", "", again.outcome() == Status.VACUOUS ? RunReport.withoutEffect(again.scenario()) : "")));
     }
 
     /** The first line in which the recorded scenario is not the assigned one. Releases may word a shipped one differently. */
@@ -196,6 +202,7 @@ public final class Submissions {
                 .orElse("")
                 .lines()
                 .filter(line -> withProse || !(line.startsWith("question: ") || line.startsWith("expected: ")))
+                .filter(line -> !line.startsWith("    folder: ")) // where the programs are differs between users
                 .map(String::strip)
                 .toList();
     }

@@ -8,6 +8,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -76,11 +77,11 @@ final class ForkServer {
     }
 
     private static void setEnvironment(Map<String, String> environment, int hashSeed) {
-        String modules = Splitter.on(java.io.File.pathSeparator)
+        String modules = Splitter.on(File.pathSeparator)
                 .omitEmptyStrings()
                 .splitToStream(environment.getOrDefault("PYTHONPATH", ""))
                 .map(entry -> Path.of(entry).toAbsolutePath().normalize().toString())
-                .collect(Collectors.joining(java.io.File.pathSeparator));
+                .collect(Collectors.joining(File.pathSeparator));
         environment.keySet().retainAll(INHERITED);
         environment.putAll(ImmutableMap.of(
                 "PYTHONPATH",

@@ -1,0 +1,33 @@
+package dsim.scenarios.cli.record;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.model.Scenario;
+import picocli.CommandLine.Option;
+
+/** The option without which a record starts no program. Records may come from strangers. */
+public final class ProgramConsent {
+
+    public static final String OPTION = "--run-programs";
+
+    @Option(names = OPTION, description = "Lets a record run its Python programs, with your rights.")
+    private boolean isGiven;
+
+    /**
+     * Checks that the programs of a file may run.
+     *
+     * @throws UsageException if not
+     */
+    void require(Object file) {
+        if (!isGiven) {
+            throw new UsageException("'" + file
+                    + "' runs Python programs with your rights, and the simulator is no sandbox. Read them and the scenario; if you trust them, add "
+                    + OPTION);
+        }
+    }
+
+    /** The arguments that replay a record of a scenario. */
+    public static ImmutableList<String> replay(String record, Scenario scenario) {
+        return scenario.hasPrograms() ? ImmutableList.of("replay", record, OPTION) : ImmutableList.of("replay", record);
+    }
+}
