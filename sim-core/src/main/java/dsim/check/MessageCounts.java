@@ -49,8 +49,9 @@ public final class MessageCounts implements TraceSink {
             case DELIVER -> delivered++;
             case DUPLICATE -> duplicated++;
             case DROP -> {
-                dropped++;
-                reasons.merge(event.reason(), 1L, Long::sum);
+                if (!event.isRefusedAction()) {
+                    drop(event);
+                }
             }
             case TIMER -> timersFired++;
             default -> {}
@@ -60,6 +61,16 @@ public final class MessageCounts implements TraceSink {
     @Override
     public ImmutableSet<Kind> kinds() {
         return KINDS;
+    }
+
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        drop(drop);
+    }
+
+    private void drop(TraceEvent event) {
+        dropped++;
+        reasons.merge(event.reason(), 1L, Long::sum);
     }
 
     private int type(Class<?> type) {
@@ -90,6 +101,16 @@ public final class MessageCounts implements TraceSink {
 
     public long duplicated() {
         return duplicated;
+    }
+
+    /** The copies that have neither arrived nor been dropped. Live, these include the messages to other programs. */
+    public long inFlight() {
+        return Math.max(0, sent + duplicated - delivered - dropped);
+    }
+
+    /** How many more messages have arrived than were sent: from other programs, or as parts of one write to a stream. */
+    public long surplus() {
+        return Math.max(0, delivered + dropped - sent - duplicated);
     }
 
     /** The total size of the messages sent. */

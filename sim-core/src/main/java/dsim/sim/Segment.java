@@ -38,6 +38,9 @@ final class Segment {
     long firstSentAt = -1;
     int transmissions;
 
+    /** Whether its message has been reported as lost with the connection. */
+    boolean isLost;
+
     /** Whether the segment's event is its arrival; else it is the next retransmission. */
     boolean isArriving;
 

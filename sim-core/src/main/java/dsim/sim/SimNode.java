@@ -64,6 +64,8 @@ final class SimNode implements Context<Object, Object>, ActorSockets.Receiver {
     /** The linked list of timers has at most this length. Further timers are in a map. */
     private static final int TIMER_LIST_MAX = 4;
 
+    private static final long REQUESTS_PER_START = 1_000_000_000;
+
     /** The latest time at which a timer fires. */
     private static final long LATEST = ScheduledTimer.NEVER - 1;
 
@@ -411,6 +413,11 @@ final class SimNode implements Context<Object, Object>, ActorSockets.Receiver {
         Schema.of(state.getClass());
         rare().persisted = state;
         emit(Kind.PERSIST, state);
+    }
+
+    @Override
+    public long requestBase() {
+        return (incarnation - 1) * REQUESTS_PER_START;
     }
 
     @Override

@@ -37,6 +37,12 @@ final class StreamEndpoint {
     /** Segments received out of order, by sequence number. */
     final Map<Integer, Segment> early = new TreeMap<>();
 
+    /** Segments received whose bytes are no whole message yet. */
+    final List<Segment> undecoded = new ArrayList<>();
+
+    /** The first sequence number that this side has given up. The other side delivers nothing behind it. */
+    int firstLost = Integer.MAX_VALUE;
+
     StreamEndpoint(SimNode node, Address peer, Address key) {
         this.node = node;
         this.incarnation = node.incarnation;

@@ -1,5 +1,7 @@
 package dsim.sim;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.codec.Transport;
@@ -110,6 +112,7 @@ final class StreamRouter implements Router {
         endpoints.remove(node.index);
         for (StreamEndpoint endpoint : all) {
             endpoint.hasEnded = true;
+            loseBuffered(endpoint, DisconnectReason.RESET);
             if (endpoint.other != null && !endpoint.other.hasEnded) {
                 transmit(control(Segment.Type.RST, endpoint));
             }
@@ -139,6 +142,7 @@ final class StreamRouter implements Router {
     private void transmit(Segment segment) {
         StreamEndpoint from = segment.from;
         if (!segment.type.isReset() && from.isOver()) {
+            abandon(segment, DisconnectReason.RESET);
             if (segment.type == Segment.Type.SYN_ACK && from.other != null) {
                 refuse(from.node, from.other);
             }
@@ -175,6 +179,7 @@ final class StreamRouter implements Router {
             schedule(segment, now + Retransmission.timeoutNanos(segment.transmissions), segment.to);
             return;
         }
+        abandon(segment, DisconnectReason.TIMED_OUT);
         disconnect(segment.from, DisconnectReason.TIMED_OUT);
         if (segment.type.isAwaited() && segment.from.other != null) {
             disconnect(segment.from.other, DisconnectReason.TIMED_OUT);
@@ -218,6 +223,9 @@ final class StreamRouter implements Router {
                 disconnect(endpoint, endpoint.isOpen ? DisconnectReason.RESET : DisconnectReason.REFUSED);
             }
         } else if (endpoint == null || endpoint.isOver()) {
+            if (endpoint != null) {
+                loseBuffered(endpoint, DisconnectReason.RESET);
+            }
             if (segment.type == Segment.Type.DATA) {
                 drop(from.node.address, node.address, segment, DropReason.DOWN);
             }
@@ -237,7 +245,10 @@ final class StreamRouter implements Router {
             refuse(node, from);
             return;
         }
-        if (from.other != null || from.isOver()) {
+        if (from.isOver()) {
+            loseBuffered(from, DisconnectReason.RESET);
+            return;
+        } else if (from.other != null) {
             return;
         }
         Address socket = Address.of(from.node.address.host(), ephemeralPort(from.node));
@@ -265,7 +276,10 @@ final class StreamRouter implements Router {
     }
 
     private void receiveInOrder(StreamEndpoint endpoint, Segment segment) {
-        if (segment.sequence != endpoint.received) {
+        if (segment.sequence > segment.from.firstLost) {
+            lose(segment, DisconnectReason.RESET);
+            return;
+        } else if (segment.sequence != endpoint.received) {
             endpoint.early.put(segment.sequence, segment);
             return;
         }
@@ -287,6 +301,7 @@ final class StreamRouter implements Router {
         } else if (endpoint.isClosing) {
             drop(segment.from.node.address, endpoint.node.address, segment, DropReason.CLOSED);
         } else {
+            endpoint.undecoded.add(segment);
             for (Object message : encoder.decodeNext(endpoint.node, endpoint.peer, segment.payload)) {
                 if (endpoint.isOver()) {
                     return;
@@ -298,6 +313,9 @@ final class StreamRouter implements Router {
 
     private void deliver(StreamEndpoint endpoint, Segment segment, Object message) {
         SimNode node = endpoint.node;
+        if (!endpoint.undecoded.isEmpty()) {
+            endpoint.undecoded.remove(endpoint.undecoded.size() - 1);
+        }
         if (message == MessageEncoder.MALFORMED) {
             drop(segment.from.node.address, node.address, segment, DropReason.MALFORMED);
             disconnect(endpoint, DisconnectReason.MALFORMED);
@@ -311,12 +329,45 @@ final class StreamRouter implements Router {
     }
 
     private void disconnect(StreamEndpoint endpoint, DisconnectReason reason) {
+        loseBuffered(endpoint, reason);
         if (!endpoint.isOver()) {
             endpoint.hasEnded = true;
             forget(endpoint);
             if (!endpoint.isClosing) {
                 endpoint.node.onDisconnect(endpoint.peer, reason);
             }
+        }
+    }
+
+    // ---- messages that do not arrive
+
+    /** The sender stops transmitting a segment, so those that wait for it are lost too. */
+    private void abandon(Segment segment, DisconnectReason reason) {
+        StreamEndpoint from = segment.from;
+        lose(segment, reason);
+        loseBuffered(from, reason);
+        if (segment.type == Segment.Type.DATA && from.other != null) {
+            from.firstLost = Math.min(from.firstLost, segment.sequence);
+            from.other.early.values().stream()
+                    .filter(early -> early.sequence > segment.sequence)
+                    .forEach(early -> lose(early, reason));
+        }
+    }
+
+    private void loseBuffered(StreamEndpoint ended, DisconnectReason reason) {
+        Iterables.concat(ended.waiting, ended.undecoded, ended.early.values()).forEach(each -> lose(each, reason));
+    }
+
+    private void lose(Segment segment, DisconnectReason reason) {
+        if (segment.type == Segment.Type.DATA && !segment.isLost) {
+            segment.isLost = true;
+            trace.lostWithConnection(
+                    scheduler.now(),
+                    segment.from.node.address,
+                    segment.to < 0 ? segment.from.peer : nodes.address(segment.to),
+                    segment.payload,
+                    segment.id,
+                    Ascii.toLowerCase(reason.name()).replace('_', '-'));
         }
     }
 

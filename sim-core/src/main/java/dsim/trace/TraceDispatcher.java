@@ -80,6 +80,14 @@ public final class TraceDispatcher {
         }
     }
 
+    /** Calls {@link TraceSink#onLostWithConnection} of the sinks that read drops. */
+    public void lostWithConnection(
+            long timeNanos, Address from, Address to, Object subject, long message, String reason) {
+        for (TraceSink reader : sinks[Kind.DROP.ordinal()]) {
+            reader.onLostWithConnection(event.set(events, Kind.DROP, timeNanos, from, to, subject, message, 0, reason));
+        }
+    }
+
     private boolean isRead(Kind kind) {
         return (read & 1 << kind.ordinal()) != 0;
     }

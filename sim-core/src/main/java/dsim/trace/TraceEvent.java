@@ -173,6 +173,11 @@ public final class TraceEvent {
         return reason;
     }
 
+    /** Whether this is the drop of a client's action, whose node is down. An action is no message: it is never sent. */
+    public boolean isRefusedAction() {
+        return kind == Kind.DROP && message == 0 && node.port() == 0;
+    }
+
     /** A copy that the host does not change. */
     public TraceEvent copy() {
         return new TraceEvent().set(index, kind, timeNanos, node, peer, subject, message, bytes, reason);

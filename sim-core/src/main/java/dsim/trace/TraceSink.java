@@ -23,6 +23,15 @@ public interface TraceSink {
      */
     void on(TraceEvent event);
 
+    /**
+     * Receives a message that is lost with its simulated connection, in the form of a {@link Kind#DROP}. This follows from other
+     * events and is none itself: it has no index of its own, and is neither in the digest nor in the event log.
+     */
+    default void onLostWithConnection(TraceEvent drop) {}
+
+    /** Receives the time at which the run of a scenario has ended, before checks and metrics are read. */
+    default void onEndOfRun(long endNanos) {}
+
     /** The kinds of events that this sink reads. The host need not send it others. Default: all. */
     default ImmutableSet<Kind> kinds() {
         return ALL_KINDS;

@@ -34,6 +34,7 @@ import java.util.Locale;
 @AlgorithmProvider.Names({"chord", "chord-store", "chord-query"})
 public final class Chord implements AlgorithmProvider {
 
+    private static final String EARLIER_ANSWERS = "a restarted node ignores answers to requests from before its crash";
     private static final Aggregate<RingView> RING = new Aggregate<>(RingView::new);
     private static final Aggregate<LookupStatistics> LOOKUPS = new Aggregate<>(LookupStatistics::new);
 
@@ -51,6 +52,7 @@ public final class Chord implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> storingClient() {
         return Algorithm.named("chord-store", ChordClient.StoreConfig.class, ChordMessage.class, ChordClient::storing)
                 .summary("stores the rows of a table in a ring")
+                .revision(2, EARLIER_ANSWERS)
                 .example(
                         "nodes: {n: {run: chord, count: 7}, c: {run: chord-store, params: {table: 'id,name,position,year'}}}")
                 .transport(config -> config.format().messages())
@@ -69,6 +71,7 @@ public final class Chord implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> askingClient() {
         return Algorithm.named("chord-query", ChordClient.QueryConfig.class, ChordMessage.class, ChordClient::asking)
                 .summary("asks a ring for the value of a key")
+                .revision(2, EARLIER_ANSWERS)
                 .example(
                         "nodes: {n: {run: chord, count: 7}, c: {run: chord-query, params: {key: tomfarris/25138611948}}}")
                 .transport(config -> config.format().messages())
@@ -95,6 +98,7 @@ public final class Chord implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> node() {
         return Algorithm.named("chord", ChordConfig.class, ChordMessage.class, ChordNode::factory)
                 .summary("a distributed hash table: lookups take half the logarithm of its size (Stoica et al. 2001)")
+                .revision(2, EARLIER_ANSWERS)
                 .assumes("fewer neighbours than successors, and than replicas, fail at the same time")
                 .assumes("a failed member returns only after others have closed the ring without it; otherwise its"
                         + " entries are lost")

@@ -128,7 +128,10 @@ public final class Clocks implements AlgorithmProvider {
     private static <C extends Record, M, T> void measured(Algorithm.Builder<C, M, T> algorithm) {
         algorithm
                 .metric(CLOCKS.metric(
-                        "clock.offset", MILLISECONDS, "true offset of each clock at the end", TrueClocks::offsets))
+                        "clock.offset",
+                        MILLISECONDS,
+                        "true offset of each clock at the end; the value is the largest, without its sign",
+                        TrueClocks::offsets))
                 .metric(CLOCKS.metric(
                         "clock.skew",
                         MILLISECONDS,
@@ -141,6 +144,8 @@ public final class Clocks implements AlgorithmProvider {
     private static <C extends Record, M, T> void estimated(
             Algorithm.Builder<C, M, T> algorithm, ToDoubleFunction<C> maxDrift) {
         algorithm
+                .revision(2, "a restarted node ignores answers to requests from before its crash")
+                .revision(3, "the error is that of the estimates that were used", "clock.error")
                 .check(
                         "within-bound",
                         "no estimate of another clock has a larger error than its bound",
@@ -148,10 +153,13 @@ public final class Clocks implements AlgorithmProvider {
                 .metric(CLOCKS.metric(
                         "clock.bound",
                         MILLISECONDS,
-                        "error bound of each clock, as claimed by its node",
+                        "error bound of each clock, as claimed by its node; the value is the largest",
                         TrueClocks::bounds))
                 .metric(ERRORS.metric(
-                        "clock.error", MILLISECONDS, "error of estimates of another clock", EstimateErrors::errors));
+                        "clock.error",
+                        MILLISECONDS,
+                        "mean absolute error of the estimates that clocks were corrected by",
+                        EstimateErrors::errors));
     }
 
     private static ImmutableList<String> cristianTheory(Deployment<CristianClient.Config> run) {

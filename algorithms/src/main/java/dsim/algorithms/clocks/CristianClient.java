@@ -83,6 +83,7 @@ public final class CristianClient implements Actor<CristianMessage, CristianClie
     public CristianClient(GroupContext<Config> group, Context<CristianMessage, Timer> context) {
         this.config = group.config();
         this.context = context;
+        this.attempt = context.requestBase();
         this.clock = new ClockDiscipline<>(context, config.adjust(), Timer.SAMPLE, Timer.SLEW);
     }
 

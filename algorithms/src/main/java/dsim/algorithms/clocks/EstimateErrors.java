@@ -2,17 +2,24 @@ package dsim.algorithms.clocks;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithms.clocks.ClockObservation.BecameMaster;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
+import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.ClockObservation.Estimated;
+import dsim.algorithms.clocks.ClockObservation.GaveWay;
+import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.check.Condition;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares each estimate of a server's clock with what that clock truly showed: {@code within-bound} and {@code clock.error}. A
@@ -25,12 +32,19 @@ public final class EstimateErrors implements Condition {
     /** Answers that are still under way are among the latest. */
     private static final int ANSWERS_MAX = 10_000;
 
+    private record Attempt(Estimated estimate, long errorNanos) {}
+
     private final double maxDrift;
     private final Map<String, Map<Instant, Long>> answeredAtNanos = new HashMap<>();
     private Optional<String> outside = Optional.empty();
     private Address node = TraceEvent.noNode();
     private long estimates;
-    private double sum;
+
+    /** The estimates that each node will use for its next correction, by the estimated clock. */
+    private final Map<Address, Map<Address, Attempt>> candidates = new HashMap<>();
+
+    private final Set<Address> masters = new HashSet<>();
+    private final LongSummaryStatistics usedErrors = new LongSummaryStatistics();
     private long largest;
     private long largestBound;
 
@@ -59,7 +73,38 @@ public final class EstimateErrors implements Condition {
             if (answeredAt != null) {
                 compare(event, estimated, event.timeNanos() - answeredAt);
             }
+        } else if (event.subject() instanceof Corrected) {
+            candidates.getOrDefault(event.node(), ImmutableMap.of()).values().forEach(this::use);
+            candidates.remove(event.node());
+        } else if (event.subject() instanceof BecameMaster) {
+            masters.add(event.node());
+        } else if (event.subject() instanceof NoEstimate
+                || event.subject() instanceof GaveWay
+                || event.kind() == TraceEvent.Kind.CRASH) {
+            candidates.remove(event.node());
         }
+    }
+
+    private void use(Attempt attempt) {
+        usedErrors.accept(attempt.errorNanos());
+        largestBound = Math.max(largestBound, attempt.estimate().bound().toNanos());
+    }
+
+    /** A client keeps the attempt with the shortest round trip, a master the latest answer. */
+    private void offer(Address estimator, Attempt attempt) {
+        candidates
+                .computeIfAbsent(estimator, first -> new HashMap<>())
+                .merge(
+                        attempt.estimate().server(),
+                        attempt,
+                        (kept, later) -> masters.contains(estimator)
+                                        || later.estimate()
+                                                        .roundTrip()
+                                                        .compareTo(
+                                                                kept.estimate().roundTrip())
+                                                < 0
+                                ? later
+                                : kept);
     }
 
     private void compare(TraceEvent event, Estimated estimated, long underWayNanos) {
@@ -67,9 +112,8 @@ public final class EstimateErrors implements Condition {
         Instant truth = estimated.serverClock().plusNanos(underWayNanos);
         long error = Duration.between(truth, estimate).abs().toNanos();
         estimates++;
-        sum += error;
         largest = Math.max(largest, error);
-        largestBound = Math.max(largestBound, estimated.bound().toNanos());
+        offer(event.node(), new Attempt(estimated, error));
         long allowed = estimated.bound().toNanos() + (long) StrictMath.ceil(maxDrift * underWayNanos) + 1;
         if (error > allowed && outside.isEmpty()) {
             node = event.node();
@@ -94,16 +138,20 @@ public final class EstimateErrors implements Condition {
         return node;
     }
 
-    /** The mean error of all estimates in milliseconds; beside it the largest error and the largest bound. */
+    /** The mean error of the estimates that were used, in milliseconds; beside it the largest error and the largest bound. */
     Measurement errors() {
-        return estimates == 0
+        double mean = usedErrors.getAverage() / MILLIS;
+        return usedErrors.getCount() == 0
                 ? Measurement.NONE
                 : Measurement.of(
-                        estimates,
-                        sum / estimates / MILLIS,
+                        usedErrors.getCount(),
+                        mean,
                         ImmutableMap.of(
-                                "mean", sum / estimates / MILLIS,
-                                "largest", largest / MILLIS,
-                                "largest-bound", largestBound / MILLIS));
+                                "mean",
+                                mean,
+                                "largest",
+                                usedErrors.getMax() / MILLIS,
+                                "largest-bound",
+                                largestBound / MILLIS));
     }
 }

@@ -90,9 +90,13 @@ public final class TrueClocks implements TraceSink {
         return latest.isEmpty() ? 0 : most - least;
     }
 
-    /** {@code clock.offset}: the offset of each clock at the end, and the largest of them. */
+    /** {@code clock.offset}: the offset of each clock at the end, and the largest absolute one. */
     Measurement offsets() {
-        return byNode(Reading::offsetNanos);
+        Measurement signed = byNode(Reading::offsetNanos);
+        ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
+        signed.value().ifPresent(largest -> parts.put("largest-absolute", largest));
+        return new Measurement(
+                signed.samples(), signed.value(), parts.putAll(signed.parts()).buildKeepingLast());
     }
 
     /** {@code clock.bound}: how far each clock claims to be from another one at the end, and the largest of them. */

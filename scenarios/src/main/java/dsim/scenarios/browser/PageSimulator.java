@@ -154,12 +154,15 @@ public final class PageSimulator {
     private static String state(ParseResult parsed, int event) {
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated();
         ActorStates states = new ActorStates();
-        ScenarioRun.of(parsed.orThrow(), states, traced -> {
-            if (recorder.size() > event && isInput(traced)) {
-                throw new RunStoppedException("this is the moment");
-            }
-            recorder.on(traced);
-        });
+        ScenarioRun.of(
+                parsed.orThrow(),
+                states,
+                traced -> {
+                    if (recorder.size() > event && isInput(traced)) {
+                        throw new RunStoppedException("this is the moment");
+                    }
+                },
+                recorder);
         return JsonPrinter.line(ImmutableMap.of("states", states.all()));
     }
 

@@ -157,6 +157,11 @@ public final class SpaceTimeRecorder implements TraceSink {
     }
 
     @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        on(drop);
+    }
+
+    @Override
     public void on(TraceEvent event) {
         switch (event.kind()) {
             case SEND -> send(event);

@@ -19,9 +19,17 @@ public final class RunMetrics {
             count("messages.delivered", "copies delivered", MessageCounts::delivered),
             count(
                     "messages.dropped",
-                    "copies dropped on their way or at the receiver; not those lost with a connection",
+                    "copies dropped on their way, at the receiver, or with their connection",
                     MessageCounts::dropped),
             count("messages.duplicated", "duplicate copies", MessageCounts::duplicated),
+            count(
+                    "messages.in-flight",
+                    "copies on their way at the end; live, also those to other programs",
+                    MessageCounts::inFlight),
+            count(
+                    "messages.surplus",
+                    "arrivals beyond the copies sent: from other programs, or parts of one write",
+                    MessageCounts::surplus),
             COUNTS.metric(
                     "messages.bytes",
                     Unit.BYTES,

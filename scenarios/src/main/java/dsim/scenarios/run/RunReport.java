@@ -49,6 +49,8 @@ public final class RunReport {
             "messages.delivered",
             "messages.dropped",
             "messages.duplicated",
+            "messages.in-flight",
+            "messages.surplus",
             "dropped.by-reason",
             "timers.fired");
 
@@ -378,7 +380,18 @@ public final class RunReport {
         return number("messages.sent") + " sent (" + number("messages.bytes") + " bytes), "
                 + number("messages.delivered") + " delivered, " + number("messages.dropped") + " dropped"
                 + (dropped.isEmpty() ? "" : " (" + dropped + ")") + ", " + number("messages.duplicated")
-                + " duplicated; " + number("timers.fired") + " timers fired";
+                + " duplicated" + balance() + "; " + number("timers.fired") + " timers fired";
+    }
+
+    /** What the counts lack to add up, if anything. */
+    private String balance() {
+        boolean isSimulated = world == World.SIMULATED;
+        return clause("messages.in-flight", isSimulated ? "in flight" : "in flight or to other programs")
+                + clause("messages.surplus", isSimulated ? "more read than written" : "more received than sent");
+    }
+
+    private String clause(String metric, String words) {
+        return number(metric).equals("0") ? "" : ", " + number(metric) + " " + words;
     }
 
     private String number(String name) {

@@ -47,6 +47,11 @@ public final class RunTimeline implements TraceSink {
     public RunTimeline() {}
 
     @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        on(drop);
+    }
+
+    @Override
     public void on(TraceEvent event) {
         switch (event.kind()) {
             case CRASH -> begin(event, "down");

@@ -2,6 +2,7 @@ package dsim.scenarios.stored;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.algorithm.Revision;
 import dsim.scenarios.model.Scenario;
@@ -17,7 +18,10 @@ public record Correction(String owner, Revision revision) {
     private static final String DSIM = "dsim";
 
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
-    private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of();
+    private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(new Revision(
+            2,
+            "messages that are lost with a connection count as dropped, refused client requests do not",
+            ImmutableSet.of("messages.dropped", "dropped.by-reason")));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

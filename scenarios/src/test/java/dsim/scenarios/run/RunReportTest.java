@@ -86,7 +86,9 @@ class RunReportTest {
                         "messages.delivered",
                         "messages.dropped",
                         "messages.duplicated",
+                        "messages.in-flight",
                         "messages.sent",
+                        "messages.surplus",
                         "timers.fired"),
                 ImmutableList.copyOf(metrics.keySet()));
         Map<?, ?> election = (Map<?, ?>) Objects.requireNonNull(metrics.get("election.messages"));

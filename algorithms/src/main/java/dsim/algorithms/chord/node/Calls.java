@@ -53,6 +53,7 @@ public final class Calls {
             boolean isConnectionPerCall,
             OwnMembers ownMembers) {
         this.context = context;
+        this.latest = context.requestBase();
         this.answerWithin = answerWithin;
         this.isConnectionPerCall = isConnectionPerCall;
         this.ownMembers = ownMembers;
