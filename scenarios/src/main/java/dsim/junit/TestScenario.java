@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds and runs the scenario of a {@link SimTest}. */
@@ -27,7 +28,22 @@ final class TestScenario {
      */
     static Scenario read(Class<?> test, String file) {
         AlgorithmRegistry algorithms = AlgorithmRegistry.ofClassPath();
-        ResourceLoader files = name -> bytes(test, name, algorithms);
+        ResourceLoader files = new ResourceLoader() {
+            @Override
+            public byte[] read(String name) throws IOException {
+                return bytes(test, name, algorithms);
+            }
+
+            @Override
+            public Optional<String> locate(String directory) {
+                return ResourceLoader.folder(Path.of("")).locate(directory);
+            }
+
+            @Override
+            public boolean allowsPrograms() {
+                return true;
+            }
+        };
         return new ScenarioReader(algorithms)
                 .read(file, files, Overrides.none())
                 .orThrow();

@@ -40,7 +40,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     ExplainCommand(Console console) {
         this.console = console;
-        this.vocabulary = Suppliers.memoize(() -> new HelpIndex(console.algorithms()));
+        this.vocabulary = Suppliers.memoize(() -> new HelpIndex(console.algorithms()).withPrograms());
     }
 
     @Override

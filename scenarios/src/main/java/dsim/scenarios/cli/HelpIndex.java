@@ -7,7 +7,10 @@ import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
 import dsim.scenarios.compile.FaultType;
+import dsim.scenarios.compile.PythonFormat;
 import dsim.scenarios.model.RunMetrics;
+import dsim.scenarios.python.Prints;
+import dsim.scenarios.python.Python;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.schema.Parameter;
@@ -53,6 +56,26 @@ final class HelpIndex {
         for (Algorithm<?, ?, ?> algorithm : registry.algorithms()) {
             addOwn(algorithm, ImmutableList.of(algorithm.name()));
         }
+    }
+
+    /** Adds the names of groups with {@code python:}, which is not an algorithm for {@code run:}. */
+    HelpIndex withPrograms() {
+        Algorithm<?, ?, ?> python = Python.ALGORITHM;
+        ImmutableList<String> of = ImmutableList.of(python.name());
+        add(Sort.ALGORITHM, python.name(), python.summary(), python.example());
+        add(Python.NO_EXCEPTION, of);
+        words.add(
+                new Word(Sort.CHECK, "prints", of, Prints.DOC, "expect: [{eventually: {prints: Victory, node: p4}}]"));
+        for (Parameter<?> key : PythonFormat.KEYS.all()) {
+            key.byDefault()
+                    .ifPresent(value -> words.add(new Word(
+                            Sort.PARAMETER,
+                            key.name(),
+                            of,
+                            key.doc(),
+                            "nodes: {p: {python: peer.py, " + key.name() + ": " + value + "}}")));
+        }
+        return this;
     }
 
     private void addOwn(Algorithm<?, ?, ?> algorithm, ImmutableList<String> of) {

@@ -31,7 +31,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** The keys of a group that runs a Python program. Reading them runs nothing. */
-final class PythonFormat {
+public final class PythonFormat {
 
     static final String PYTHON = "python";
     static final Scalar<Template> TEMPLATE = ValueTypes.TEXT.map("a text (in quotes if it has braces)", Template::new);
@@ -78,7 +78,7 @@ final class PythonFormat {
             "fail",
             "whether an uncaught exception fails the run");
 
-    static final Parameters KEYS =
+    public static final Parameters KEYS =
             Parameters.of(COMMAND, FOLDER, CWD, INPUT, WRITES, DISK, WATCH, HANDOVER, EXCEPTIONS);
 
     private PythonFormat() {}

@@ -24,15 +24,14 @@ import java.util.stream.Collectors;
 public record Prints(LinePattern pattern, ImmutableList<Address> nodes, boolean isForbidden, Optional<Trigger> since)
         implements BiFunction<Deployment<PythonConfig>, SharedAggregates, Condition> {
 
+    public static final String DOC = "a program has printed a matching line; 'never-prints' is the opposite";
+
     /** The check as the expectations of a scenario hold it. */
     public CheckDefinition<PythonConfig> definition() {
         String where = nodes.isEmpty()
                 ? ""
                 : nodes.stream().map(Address::host).collect(Collectors.joining(" or ", " on ", ""));
-        return new CheckDefinition<>(
-                (isForbidden ? "never-prints '" : "prints '") + pattern + "'" + where,
-                "a node has printed a matching line",
-                this);
+        return new CheckDefinition<>((isForbidden ? "never-prints '" : "prints '") + pattern + "'" + where, DOC, this);
     }
 
     /** This check for an {@code eventually}, which earlier lines must not satisfy. */

@@ -7,17 +7,32 @@ import dsim.actor.Observation;
 public sealed interface ProgramObservation extends Observation {
 
     /** A line on standard output or standard error. */
-    record Printed(String line) implements ProgramObservation {}
+    record Printed(String line) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return '"' + line + '"';
+        }
+    }
 
     /** A line written to a text file. */
-    record Logged(String file, String line) implements ProgramObservation {}
+    record Logged(String file, String line) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return file + ": \"" + line + '"';
+        }
+    }
 
     /**
      * An exception that the program has not caught.
      *
      * @param stack the program's lines on the stack, the innermost last
      */
-    record Raised(String exception, String place, ImmutableList<String> stack) implements ProgramObservation {}
+    record Raised(String exception, String place, ImmutableList<String> stack) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return exception + " at " + place;
+        }
+    }
 
     record Exited(int status) implements ProgramObservation {}
 

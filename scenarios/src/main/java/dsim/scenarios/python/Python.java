@@ -39,7 +39,8 @@ public final class Python {
                     "python", PythonConfig.class, Payload.class, group -> context -> {
                         throw new IllegalStateException("a program has no actor");
                     })
-            .summary("your own Python program, unchanged")
+            .summary("your own Python program, unchanged; 'dsim new python NAME' creates an example")
+            .example("nodes: {p: {python: \"peer.py {6000+n}\", count: 4}}")
             .transport(config -> new PayloadTransport())
             .action(
                     "type",
@@ -78,7 +79,7 @@ public final class Python {
     private Python() {}
 
     private static String raised(String node, ProgramObservation.Raised raised) {
-        return node + " raised " + raised.exception() + " at " + raised.place();
+        return node + " raised " + raised;
     }
 
     private static Condition noException(Deployment<PythonConfig> run) {

@@ -4,9 +4,11 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.python.ProgramObservation;
 import dsim.scenarios.schema.Quantity;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -84,6 +86,9 @@ public final class EventText {
 
     /** What a message contains, without its type: {@code term=4, index=0}. */
     public static String content(TraceEvent event) {
+        if (event.subject() instanceof Payload payload) {
+            return payload.text();
+        }
         Object content = event.subject() instanceof Wrapper wrapper ? wrapper.content() : event.subject();
         String subject = readable(content.toString());
         String type = content.getClass().getSimpleName() + "[";
@@ -120,7 +125,10 @@ public final class EventText {
     }
 
     private static String subject(TraceEvent event) {
-        return readable(event.subject().toString());
+        Object subject = event.subject();
+        return subject instanceof Payload || subject instanceof ProgramObservation
+                ? subject.toString()
+                : readable(subject.toString());
     }
 
     /**

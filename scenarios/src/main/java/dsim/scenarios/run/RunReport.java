@@ -26,6 +26,7 @@ import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.python.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -204,6 +205,8 @@ public final class RunReport {
     public static String explanation(Verdict verdict) {
         return EventText.readable(verdict.explanation())
                 + verdict.cause()
+                        .filter(event ->
+                                !(event.subject() instanceof ProgramObservation.Raised)) // it is the explanation
                         .map(event -> "; last change at " + time(event.timeNanos()) + ": " + EventText.words(event))
                         .orElse("");
     }

@@ -33,6 +33,12 @@ final class Warnings {
                 warnings.add("'" + measure.name() + "' has no samples");
             }
         }
+        for (Group group : scenario.groups()) {
+            if (scenario.hasPrograms() && group.program().transport().carriesSender()) {
+                warnings.add("group " + group.name() + " uses dsim's own wire format; 'explain " + group.algorithm()
+                        + "' shows whether it has a dialect for programs");
+            }
+        }
         if (losesMessages(scenario)) {
             for (Group group : scenario.groups()) {
                 if (group.program().transport().kind() == Transport.Kind.STREAM

@@ -322,9 +322,9 @@ public final class SweepReport {
                 .build();
     }
 
-    private static String reason(RunSummary run) {
+    private String reason(RunSummary run) {
         return run.outcome() == Status.VACUOUS
-                ? "a fault had no effect"
+                ? RunReport.withoutEffect(result.plan().points().get(0).scenario())
                 : run.failed().stream()
                         .map(failure -> failure.check() + ": " + failure.says())
                         .collect(Collectors.joining("; "));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.Kind;
 import dsim.scenarios.browser.LivePage;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.trace.TraceEvent;
@@ -43,7 +44,7 @@ class DocsTest {
     private static final Pattern LINE = Pattern.compile("scenarios/target/dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
     private static final Pattern ENDLESS =
-            Pattern.compile("new .*|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*");
+            Pattern.compile("new algorithm .*|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*");
 
     /** They need the simulator for browsers, which only a complete build has. */
     private static final Pattern IN_BROWSER = Pattern.compile("playground .*|.* --live");
@@ -99,6 +100,9 @@ class DocsTest {
     @MethodSource("pages")
     void showCommandsThatWork(Path page) throws IOException {
         String text = Files.readString(page);
+        if (text.contains("scenarios/target/dsim new python")) {
+            PythonLab.assumePython();
+        }
         Shell shell = Shell.in(directory);
 
         for (Matcher block = BLOCK.matcher(text); block.find(); ) {

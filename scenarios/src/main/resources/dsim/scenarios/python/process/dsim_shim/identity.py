@@ -77,6 +77,12 @@ def _id(thing: object) -> int:
     return _number(thing) if is_numbered else address_of(thing)
 
 
+def start(seed: int) -> None:
+    """Numbers differ between processes, as addresses do."""
+    global _serials
+    _serials = itertools.count((1 << 24) + seed % (1 << 24))
+
+
 def install() -> None:
     hide("_asyncio")
     vars(builtins)["id"] = _id

@@ -22,6 +22,7 @@ from . import (
     entropy,
     files,
     guard,
+    identity,
     loader,
     names,
     reports,
@@ -77,6 +78,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], is_shared=setup["shared"])
     scheduler.start(int(setup["seed"]), _idle)
+    identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
     for module in (threads, terminal, signals, guard):
         module.start()

@@ -64,6 +64,7 @@ class Socket:
         """Waits, then acts. As on Linux, the socket stays open meanwhile, even if another thread closes it."""
         endpoint = self.__open()
         timeout = 0 if flags & MSG_DONTWAIT and not self._dsim_timeout else self._dsim_timeout
+        scheduler.current.multiplexes |= timeout == 0
         endpoint.references += 1
         try:
             has_waited = scheduler.wait(is_ready, self.__kernel_timeout() if timeout is None else timeout)
@@ -327,10 +328,10 @@ def _slow_down(endpoint: Endpoint) -> None:
     endpoint.empty_reads = endpoint.empty_reads + 1 if is_repeated else 1
     if endpoint.empty_reads > EMPTY_READS_MAX:
         reports.warn("busy loop: it reads a closed connection again and again")
-        if scheduler.current.multiplexes:
+        if scheduler.current.multiplexes:  # it has other sockets to serve
             scheduler.nap(50 * scheduler.MILLISECOND)
         else:
-            scheduler.nap(min(endpoint.empty_reads**2, 1000) * scheduler.MILLISECOND)
+            scheduler.wait(None, min(endpoint.empty_reads**2 / 1000, 5))
     endpoint.empty_read_at = scheduler.step_time
 
 

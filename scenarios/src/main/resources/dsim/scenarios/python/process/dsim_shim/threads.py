@@ -23,13 +23,22 @@ _idents: dict[scheduler.Task, int] = {}
 class Lock:
     def __init__(self) -> None:
         self._is_held = False
+        self._waiters = 0
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
-        seconds = 0 if not blocking else None if timeout < 0 else timeout
-        if self._is_held and (seconds == 0 or not scheduler.wait(lambda: not self._is_held, seconds)):
-            return False
-        self._is_held = True
-        return True
+        if blocking and (self._is_held or self._waiters):
+            self._contend(None if timeout < 0 else timeout)
+        was_free, self._is_held = not self._is_held, True
+        return was_free
+
+    def _contend(self, seconds: float | None) -> None:
+        self._waiters += 1
+        try:
+            if not self._is_held:
+                scheduler.let_others_run()  # or a thread that takes the lock in a loop would starve them
+            scheduler.wait(lambda: not self._is_held, seconds)
+        finally:
+            self._waiters -= 1
 
     def release(self) -> None:
         if not self._is_held:

@@ -1,0 +1,171 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dsim.scenarios.python.process.Interpreter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A single program: its clocks, input, files, checks and limits. */
+class PythonProcessIT {
+
+    private static final String ALONE = "nodes: {a: {python: a.py}}\n";
+
+    private PythonLab lab;
+
+    @BeforeEach
+    void createLab(@TempDir Path directory) {
+        PythonLab.assumePython();
+        lab = new PythonLab(directory);
+    }
+
+    @Test
+    void readsTheClockOfItsNode() throws IOException {
+        lab.write(
+                "a.py",
+                "time.sleep(11); print(datetime.datetime.now().isoformat(timespec='seconds'), time.strftime('%X'))");
+
+        lab.run("""
+                nodes: {a: {python: a.py, clock: {offset: 200000h, drift: 100000ppm}}}
+                faults: [{at: 1s, clock: {node: a, step: 60s}}]
+                """).assertSays(0, "10.000 s a: 2022-10-25T08:01:11 08:01:11");
+    }
+
+    @Test
+    void getsArgumentsAndInputAndThenWaits() throws IOException {
+        lab.write("lab/a.py", "print(sys.argv[1:], os.environ['ID'])\nwhile True: print('got', input('> '))");
+
+        lab.run("""
+                nodes: {p: {python: "ID={name} -m lab.a 'a b' $HOME;", count: 2, without: [p1], input: ["{6000+n}"]}}
+                workload: [{at: 5s, do: type, node: p2, line: status}]
+                """)
+                .assertSays(
+                        0,
+                        "p2: ['a b', '$HOME;'] p2",
+                        "got 6002",
+                        "5.000 s p2: got status",
+                        "still waits at lab/a.py:3");
+    }
+
+    @Test
+    void keepsFlushedFilesThroughACrash() throws IOException {
+        lab.write("state", "0");
+        lab.write(
+                "a.py",
+                "print('has', open('state').read()); f = open('state', 'a'); f.write('1'); f.flush(); f.write('2'); input()");
+
+        lab.run("nodes: {p: {python: a.py, count: 2}}\nfaults: [{at: 1s, for: 1s, crash: p1}]")
+                .assertSays(0, "p2: has 0 ", "2.000 s p1: has 01 ");
+        lab.run("nodes: {p: {python: a.py, count: 2, disk: shared}}").assertSays(0, "p2: has 01 ");
+        assertEquals("0", Files.readString(lab.directory().resolve("state")));
+    }
+
+    @Test
+    void dependsOnTheSeedAlone() throws IOException {
+        lab.write("a.py", """
+                import secrets, uuid
+                class Peer: pass
+                print({Peer() for _ in range(9)}, set('abcdef'), object(), id([]), __file__)
+                print(uuid.uuid1(), uuid.uuid4(), secrets.token_hex(), random.Random().random(), os.getpid())
+                """);
+        lab.run(ALONE);
+        Files.copy(
+                lab.directory().resolve("a.py"),
+                Files.createDirectory(lab.directory().resolve("moved")).resolve("a.py"));
+        String first = lab.dsim("run s.yaml --log json").out();
+
+        Interpreter.shutDown();
+
+        assertEquals(
+                first,
+                lab.dsim("run s.yaml --log json --set nodes.a.folder=moved").out());
+        assertNotEquals(first, lab.dsim("run s.yaml --log json --seed 2").out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            while True: pass                                 | 0 | a: a.py:2: busy loop
+            sys.exit('usage')                                | 0 | exited with status 1; its last line was 'usage'
+            print(os.system('ping -c 1 localhost'))          | 0 | a: 0
+            threading.Thread(target=lambda: 1 / 0).start()   | 1 | ZeroDivisionError: division by zero at a.py:2
+            print(                                           | 1 | a raised SyntaxError
+            socket.gethostbyname('lab.example')              | 1 | add 'host: lab.example'
+            while True: threading.Timer(9, print).start()    | 1 | more than 2000 threads
+            os.system('true')                                | 2 | a: a.py:2: os.system('true') is not supported
+            os.fork()                                        | 2 | a.py:2: os.fork is not supported
+            import multiprocessing as m; m.Process().start() | 2 | a.py:2: multiprocessing.Process.start is not
+            socket.socket(socket.AF_UNIX)                    | 2 | a.py:2: socket(AF_UNIX, SOCK_STREAM) is not
+            import io; io.FileIO('x', 'w')                   | 2 | writing x without open()
+            import _signal; _signal.raise_signal(9)          | 2 | was killed or has crashed
+            """)
+    void reportsTroubleWithItsPlace(String program, int exitCode, String message) throws IOException {
+        lab.write("a.py", program);
+
+        lab.run(ALONE).assertSays(exitCode, message);
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"any(iter(int, 1)) | without waiting, at a.py:2", "while True: print(1) | more than 200,000 lines"
+            })
+    void endsAtALimit(String program, String message) throws IOException {
+        lab.write("a.py", program);
+        lab.write("s.yaml", "stop: {at: 9s}\n" + ALONE);
+
+        lab.dsim("run s.yaml").assertSays(1, "within-limits", message);
+    }
+
+    @Test
+    void endsWhenDsimIsKilled() throws Exception {
+        lab.write("a.py", "print('looping\\n' * 9999); any(iter(int, 1))");
+        lab.write("s.yaml", "stop: {at: 9s}\n" + ALONE);
+        Process dsim = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "run",
+                        "s.yaml",
+                        "--narrate")
+                .directory(lab.directory().toFile())
+                .start();
+        assertNotEquals(-1, dsim.getInputStream().read());
+        List<ProcessHandle> serverAndNode = dsim.descendants().toList();
+
+        dsim.destroyForcibly();
+
+        assertEquals(2, serverAndNode.size());
+        assertFalse(serverAndNode.get(1).onExit().get(30, TimeUnit.SECONDS).isAlive());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2   | {finally: leader-agreed}                    | 0 | p2 leads, and all live nodes know it
+            {n} | {always: at-most-one-leader}                | 1 | p1 and p2 both lead since 0.000 s
+            {2*n-1} | {finally: leader-agreed}                | 1 | p2 follows 3, but p1 leads
+            x   | {always: at-most-one-leader}                | 5 | matched no line of group p
+            {n} | {sometimes: {prints: leader 2, node: p1}}   | 1 | no such line
+            {n} | {always: {never-prints: leader 2}}          | 1 | p2 printed
+            2   | {eventually: {prints: leader}, after: pause} | 1 | no such line
+            """)
+    void isJudgedByItsLog(String leader, String check, int exitCode, String message) throws IOException {
+        lab.write("a.py", "print('leader', sys.argv[1], file=open('log', 'w')); input()");
+
+        lab.run("nodes: {p: {python: 'a.py " + leader + "', count: 2, watch: [{line: 'leader (\\d)', leader: $1}]}}\n"
+                        + "faults: [{at: 9s, for: 1s, pause: p1}]\nexpect: [" + check + "]")
+                .assertSays(exitCode, message);
+    }
+}
