@@ -1,79 +1,124 @@
 package dsim.junit;
 
+import com.google.common.collect.ImmutableList;
+import dsim.document.Command;
 import dsim.document.Numbers;
+import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.reports.print.HtmlPrinter;
 import dsim.scenarios.diagram.DrawnRun;
-import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
 
 /** Collects the seeds with which a test failed. */
 final class SeedFailures {
 
-    private static final Path REPORTS = Path.of("target", "dsim-reports");
+    private static final boolean IS_GRADLE = System.getProperty("org.gradle.test.worker") != null;
+    private static final Path REPORTS =
+            Path.of(IS_GRADLE ? "build" : "target", "dsim-reports").toAbsolutePath();
 
     private final ExtensionContext context;
     private final int seeds;
+    private final Optional<TestScenario> scenario;
     private int failed;
+    private int vacuous;
+    private int skipped;
     private @Nullable First first;
 
-    SeedFailures(ExtensionContext context, int seeds) {
+    SeedFailures(ExtensionContext context, int seeds, Optional<TestScenario> scenario) {
         this.context = context;
         this.seeds = seeds;
+        this.scenario = scenario;
     }
 
-    private record First(Seed seed, Optional<Scenario> scenario, Throwable thrown) {}
+    private record First(Seed seed, Throwable thrown) {}
 
-    void add(Seed seed, Optional<RunResult> result, Throwable thrown) {
+    void add(Seed seed, Throwable thrown) {
         failed++;
         if (first == null) {
-            first = new First(seed, result.map(RunResult::scenario), thrown);
+            first = new First(seed, thrown);
         }
     }
 
-    /** Throws an {@link AssertionError} that names the first failing seed and the command that replays it. */
+    void passed(RunResult result) {
+        vacuous += result.outcome() == Status.VACUOUS ? 1 : 0;
+    }
+
+    /** Counts a seed whose assumption does not hold, and aborts the test if that is true of all. */
+    void skipped(TestAbortedException assumption) {
+        skipped++;
+        if (skipped == seeds) {
+            throw assumption;
+        }
+    }
+
+    /** Throws an {@link AssertionError} that names the first failing seed and the commands that replay and shrink it. */
     void throwIfAny() {
-        if (first == null) {
-            return;
+        if (first != null) {
+            First failure = first;
+            throw new AssertionError(
+                    failed + " of " + Numbers.counted(seeds, "seed") + " failed, first: seed " + failure.seed()
+                            + "\n" + failure.thrown().getMessage()
+                            + "\nreplay: " + replay(failure.seed())
+                            + scenario.map(each -> writeFiles(each, failure)).orElse(""),
+                    failure.thrown());
+        } else if (vacuous + skipped == seeds) {
+            throw new AssertionError("vacuous: the faults had no effect in " + Numbers.counted(vacuous, "run")
+                    + ", so nothing was tested");
         }
-        StringBuilder message = new StringBuilder()
-                .append(failed + " of " + Numbers.counted(seeds, "seed") + " failed, first: seed " + first.seed())
-                .append("\n" + first.thrown().getMessage())
-                .append("\nreplay: " + command(first.seed()));
-        report(first).ifPresent(file -> message.append("\nreport: " + file));
-        throw new AssertionError(message.toString(), first.thrown());
     }
 
-    private String command(Seed seed) {
-        return "mvn test '-Dtest=" + name("#") + "' -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed;
+    private String replay(Seed seed) {
+        return IS_GRADLE
+                ? SimTestExtension.SEED_VARIABLE + "=" + seed + " gradle cleanTest test --tests '" + name(".") + "'"
+                : "mvn test '-Dtest=" + name("#") + "' -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed;
     }
 
+    /** Such as {@code Outer$Inner#method}. */
     private String name(String separator) {
-        return context.getRequiredTestClass().getSimpleName()
+        String type = context.getRequiredTestClass().getName();
+        return type.substring(type.lastIndexOf('.') + 1)
                 + separator
                 + context.getRequiredTestMethod().getName();
     }
 
-    /** Repeats the run and writes its report. */
-    private Optional<Path> report(First failure) {
-        if (failure.scenario().isEmpty()) {
-            return Optional.empty();
-        }
-        String page =
-                HtmlPrinter.print(DrawnRun.of(failure.scenario().get()).report().document());
-        Path file = REPORTS.resolve(name(".") + "-seed" + failure.seed() + ".html");
+    /** Repeats the run, writes its report and what {@code hunt} needs, and returns the lines that name them. */
+    private String writeFiles(TestScenario failing, First failure) {
+        DrawnRun run = DrawnRun.of(failing.scenario().withSeed(failure.seed()));
+        String stem = name(".").replace('$', '.') + "-seed" + failure.seed();
         try {
             Files.createDirectories(REPORTS);
-            return Optional.of(Files.writeString(file, page).toAbsolutePath());
+            Path page = Files.writeString(
+                    REPORTS.resolve(stem + ".html"),
+                    HtmlPrinter.print(run.report().document()));
+            boolean hasFailedCheck = run.result().outcome() == Status.FAIL;
+            return (hasFailedCheck ? "\nshrink: " + hunt(failing, failure.seed(), REPORTS.resolve(stem)) : "")
+                    + "\nreport: " + page;
         } catch (IOException e) {
             failure.thrown().addSuppressed(e);
-            return Optional.empty();
+            return "";
         }
+    }
+
+    /** The class path is too long for a line, so it goes into an argument file of {@code java}. */
+    private static Command hunt(TestScenario failing, Seed seed, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        Path file = Files.writeString(directory.resolve(failing.scenario().name() + ".yaml"), failing.definition());
+        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        Path arguments = directory.resolve("dsim.args");
+        Files.write(
+                arguments,
+                Stream.of("-cp", classPath, "-Ddsim.argument-file=" + arguments, "dsim.scenarios.cli.Main")
+                        .map(word -> '"' + word.replace("\\", "\\\\") + '"')
+                        .toList());
+        return new Command(
+                ImmutableList.of("java", "@" + arguments, "hunt", file.toString(), "--seeds", seed + ".." + seed));
     }
 }

@@ -15,12 +15,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Without a {@link #scenario}, the method has a parameter of type {@link Seed} and builds its own simulation. With a scenario,
  * each run must pass all checks of the scenario; the method may have a parameter of type {@link RunResult} for further
- * assertions. The first failing run is written as an HTML report to {@code target/dsim-reports}.
+ * assertions. The first failing run is written as an HTML report to {@code dsim-reports} in the build directory.
  *
- * <p>Methods such as {@code @BeforeEach} run once for all seeds.
+ * <p>Methods such as {@code @BeforeEach} run once for all seeds, so they cannot have these parameters. A failed assumption skips its
+ * seed; if it skips all, the test is aborted. {@code @Timeout} applies to all seeds together.
+ *
+ * <p>A vacuous run fails the test, since a fault had no effect. With random faults, the test fails only if all runs are vacuous.
  */
 @Documented
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @ExtendWith(SimTestExtension.class)

@@ -2,9 +2,7 @@ package dsim.junit;
 
 import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
-import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
@@ -19,16 +17,22 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /** Implements {@link SimTest}: one invocation for JUnit, which calls the method once for each seed. */
 final class SimTestExtension implements TestTemplateInvocationContextProvider {
 
     /** Selects a single seed: a configuration parameter of JUnit, and so a system property. */
     static final String SEED_PROPERTY = "seed";
+
+    /** The same for Gradle, which passes the environment to tests, but no properties. */
+    static final String SEED_VARIABLE = "DSIM_TEST_SEED";
 
     private static final int DEFAULT_SEEDS = 100;
 
@@ -39,11 +43,13 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        SimTest test = context.getRequiredTestMethod().getAnnotation(SimTest.class);
+        SimTest test = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SimTest.class)
+                .orElseThrow();
         ImmutableList<Seed> seeds = context.getConfigurationParameter(SEED_PROPERTY)
+                .or(() -> Optional.ofNullable(System.getenv(SEED_VARIABLE)))
                 .map(seed -> ImmutableList.of(Seed.parse(seed)))
                 .orElseGet(() -> seeds(test));
-        Optional<Scenario> scenario = test.scenario().isEmpty()
+        Optional<TestScenario> scenario = test.scenario().isEmpty()
                 ? Optional.empty()
                 : Optional.of(TestScenario.read(context.getRequiredTestClass(), test.scenario()));
         return Stream.of(new Seeds(seeds, scenario));
@@ -60,7 +66,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
         return seeds.stream().map(Seed::of).collect(ImmutableList.toImmutableList());
     }
 
-    private record Seeds(ImmutableList<Seed> seeds, Optional<Scenario> scenario)
+    private record Seeds(ImmutableList<Seed> seeds, Optional<TestScenario> scenario)
             implements TestTemplateInvocationContext, ParameterResolver, InvocationInterceptor {
 
         @Override
@@ -82,6 +88,11 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
         /** A placeholder, replaced for each seed. */
         @Override
         public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            if (!parameter.getDeclaringExecutable().equals(context.getRequiredTestMethod())) {
+                throw new ParameterResolutionException(
+                        parameter.getDeclaringExecutable().getName()
+                                + " runs once for all seeds: only the @SimTest method can have a Seed or RunResult");
+            }
             return null;
         }
 
@@ -89,17 +100,26 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
         public void interceptTestTemplateMethod(
                 Invocation<@Nullable Void> invocation,
                 ReflectiveInvocationContext<Method> call,
-                ExtensionContext context) {
+                ExtensionContext context)
+                throws InterruptedException {
             invocation.skip();
             call.getExecutable().setAccessible(true);
-            SeedFailures failures = new SeedFailures(context, seeds.size());
+            SeedFailures failures = new SeedFailures(context, seeds.size(), scenario);
             for (Seed seed : seeds) {
-                Optional<RunResult> result = scenario.map(each -> ScenarioRun.of(each.withSeed(seed)));
+                Optional<RunResult> result = scenario.map(each -> each.run(seed));
+                if (Thread.interrupted()) {
+                    throw new InterruptedException("interrupted at seed " + seed);
+                }
                 try {
                     result.ifPresent(TestScenario::requirePassed);
                     invoke(call, seed, result);
+                    result.ifPresent(failures::passed);
+                } catch (InterruptedException | OutOfMemoryError e) {
+                    throw e;
+                } catch (TestAbortedException e) {
+                    failures.skipped(e);
                 } catch (Throwable e) { // JUnit reports whatever a test throws
-                    failures.add(seed, result, e);
+                    failures.add(seed, e);
                 }
             }
             failures.throwIfAny();

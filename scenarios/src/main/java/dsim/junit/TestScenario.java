@@ -1,12 +1,16 @@
 package dsim.junit;
 
 import dsim.document.Status;
+import dsim.random.Seed;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -16,17 +20,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds and runs the scenario of a {@link SimTest}. */
-final class TestScenario {
-
-    private TestScenario() {}
+/**
+ * The scenario of a {@link SimTest}.
+ *
+ * @param definition its text, which refers to no other file
+ */
+record TestScenario(Scenario scenario, String definition) {
 
     /**
      * Reads a scenario.
      *
      * @throws IllegalArgumentException if it is missing or has errors; the message lists all of them
      */
-    static Scenario read(Class<?> test, String file) {
+    static TestScenario read(Class<?> test, String file) {
         AlgorithmRegistry algorithms = AlgorithmRegistry.ofClassPath();
         ResourceLoader files = new ResourceLoader() {
             @Override
@@ -44,9 +50,17 @@ final class TestScenario {
                 return true;
             }
         };
-        return new ScenarioReader(algorithms)
-                .read(file, files, Overrides.none())
-                .orThrow();
+        ParseResult reading = new ScenarioReader(algorithms).read(file, files, Overrides.none());
+        return new TestScenario(reading.orThrow(), reading.definition().orElseThrow());
+    }
+
+    /** Runs it, until the thread is interrupted at most. */
+    RunResult run(Seed seed) {
+        return ScenarioRun.of(scenario.withSeed(seed), event -> {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new RunStoppedException("the test was interrupted");
+            }
+        });
     }
 
     private static byte[] bytes(Class<?> test, String name, AlgorithmRegistry algorithms) throws IOException {
@@ -66,7 +80,7 @@ final class TestScenario {
         }
     }
 
-    /** Throws an {@link AssertionError} with the failed checks, if any. */
+    /** Throws an {@link AssertionError} if a check has failed, or a planned fault had no effect. */
     static void requirePassed(RunResult result) {
         if (result.outcome() == Status.FAIL) {
             throw new AssertionError(
@@ -76,6 +90,10 @@ final class TestScenario {
                                     + RunReport.explanation(verdict))
                             .collect(Collectors.joining("\n")),
                     result.thrown().orElse(null));
+        } else if (result.outcome() == Status.VACUOUS
+                && result.scenario().chaos().isEmpty()) {
+            throw new AssertionError(
+                    "vacuous: " + new RunReport(result).document().summary());
         }
     }
 }

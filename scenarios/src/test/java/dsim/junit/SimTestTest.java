@@ -7,6 +7,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dsim.random.Seed;
 import dsim.scenarios.run.RunResult;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -48,7 +54,34 @@ class SimTestTest {
 
         @SimTest(scenario = "missing.yaml")
         void hasNoScenario() {}
+
+        @SimTest(scenario = "idle-fault.yaml", seeds = 2)
+        void isVacuous() {}
+
+        @SimTest(scenario = "bully-bug-old-leader.yaml", pinned = 18)
+        void hasABug() {}
+
+        @ThreeSeeds
+        void assumesOddSeeds(Seed seed) {
+            Assumptions.assumeTrue(seed.value() % 2 == 1);
+            SEEN.add(seed.value());
+        }
+
+        @ThreeSeeds
+        void assumesTheImpossible() {
+            Assumptions.abort("impossible");
+        }
+
+        @ThreeSeeds
+        void isInterrupted(Seed seed) {
+            SEEN.add(seed.value());
+            Thread.currentThread().interrupt();
+        }
     }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @SimTest(seeds = 3)
+    @interface ThreeSeeds {}
 
     /** Runs a test of {@link Example}; returns the message of its failure, or an empty text. */
     private static String failure(String method) {
@@ -117,6 +150,42 @@ class SimTestTest {
                 () -> assertTrue(failure.startsWith("2 of 2 seeds failed, first: seed 1\n"), failure),
                 () -> assertTrue(failure.contains("messages.delivered"), failure),
                 () -> assertTrue(Files.readString(report).contains("seed 1"), failure));
+    }
+
+    @Test
+    void failsIfAFaultHasNoEffect() {
+        String failure = failure("isVacuous");
+
+        assertTrue(failure.contains("vacuous: a fault had no effect"), failure);
+        assertTrue(failure.contains("'-Dtest=SimTestTest$Example#isVacuous'"), failure);
+    }
+
+    @Test
+    void skipsSeedsByAssumptions() {
+        assertEquals("impossible", failure("assumesTheImpossible"));
+        assertEquals("", failure("assumesOddSeeds"));
+        assertEquals(List.of(1L, 3L), SEEN);
+    }
+
+    @Test
+    void stopsWhenItIsInterrupted() {
+        assertEquals("interrupted at seed 2", failure("isInterrupted"));
+        assertEquals(List.of(1L), SEEN);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void printsACommandThatShrinksTheFailure(@TempDir Path directory) throws Exception {
+        String command = failure("hasABug").replaceFirst("(?s).*\nshrink: ([^\n]*).*", "$1");
+
+        Process hunt = new ProcessBuilder("sh", "-c", command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        String out = String.join("\n", hunt.inputReader().lines().toList());
+        assertEquals(1, hunt.waitFor(), out);
+        assertTrue(Files.exists(directory.resolve("hunt-bully-bug-old-leader-18.yaml")), out);
     }
 
     @Test

@@ -24,6 +24,10 @@ public record Invocation(ImmutableList<String> program, boolean isMaven, Immutab
         if (launcher != null) {
             return new Invocation(ImmutableList.of(launcher), false, ImmutableList.of());
         }
+        String argumentFile = System.getProperty("dsim.argument-file"); // of a failed @SimTest
+        if (argumentFile != null) {
+            return new Invocation(ImmutableList.of("java", "@" + argumentFile), false, ImmutableList.of());
+        }
         String classPath = Strings.nullToEmpty(System.getProperty("java.class.path"));
         if (classPath.endsWith("dsim.jar")) {
             return new Invocation(ImmutableList.of("java", "-jar", classPath), false, ImmutableList.of());
