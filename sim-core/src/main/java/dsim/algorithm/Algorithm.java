@@ -123,6 +123,11 @@ public final class Algorithm<C extends Record, M, T> {
         return MessageTypes.names(parts.messages);
     }
 
+    /** Whether a run can show further {@link #messageTypes}. */
+    public boolean hasOpenMessageTypes() {
+        return MessageTypes.areOpen(parts.messages);
+    }
+
     public ImmutableList<String> assumptions() {
         return assumptions;
     }

@@ -3,8 +3,8 @@ package dsim.check;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
+import dsim.actor.NamedMessage;
 import dsim.trace.MessageTypes;
-import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -24,7 +24,7 @@ public final class MessageCounts implements TraceSink {
     private Class<?>[] types = new Class<?>[16];
     private long[] sentOfType = new long[16];
     private int typesSeen;
-    private final SortedMap<String, Long> payloads = new TreeMap<>();
+    private final SortedMap<String, Long> sentByName = new TreeMap<>();
     private final SortedMap<String, Long> reasons = new TreeMap<>();
     private long sent;
     private long delivered;
@@ -39,10 +39,11 @@ public final class MessageCounts implements TraceSink {
             case SEND -> {
                 sent++;
                 bytes += event.bytes();
-                if (event.subject() instanceof Payload payload) {
-                    payloads.merge(payload.type(), 1L, Long::sum);
+                Object content = MessageTypes.contentOf(event.subject());
+                if (content instanceof NamedMessage named) {
+                    sentByName.merge(named.type(), 1L, Long::sum);
                 } else {
-                    int type = type(MessageTypes.of(event.subject()));
+                    int type = type(content.getClass());
                     sentOfType[type]++;
                 }
             }
@@ -128,8 +129,8 @@ public final class MessageCounts implements TraceSink {
         for (int i = 0; i < typesSeen; i++) {
             sentByType.put(types[i].getSimpleName(), sentOfType[i]);
         }
-        payloads.forEach((type, count) -> sentByType.merge(type, count, Long::sum));
-        return Measurement.counts(typesSeen + payloads.size(), sentByType);
+        sentByName.forEach((type, count) -> sentByType.merge(type, count, Long::sum));
+        return Measurement.counts(typesSeen + sentByName.size(), sentByType);
     }
 
     /** The number of copies dropped for each reason. */

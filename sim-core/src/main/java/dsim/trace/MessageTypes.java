@@ -2,6 +2,7 @@ package dsim.trace;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import dsim.actor.NamedMessage;
 import dsim.actor.Wrapper;
 import java.util.stream.Stream;
 
@@ -12,11 +13,25 @@ public final class MessageTypes {
 
     /** The class that names the type of a message. */
     public static Class<?> of(Object message) {
-        return message instanceof Wrapper wrapper ? wrapper.content().getClass() : message.getClass();
+        return contentOf(message).getClass();
+    }
+
+    /** The content of a wrapper; any other message itself. */
+    public static Object contentOf(Object message) {
+        return message instanceof Wrapper wrapper ? wrapper.content() : message;
     }
 
     public static String nameOf(Object message) {
-        return message instanceof Payload payload ? payload.type() : of(message).getSimpleName();
+        return contentOf(message) instanceof NamedMessage named
+                ? named.type()
+                : of(message).getSimpleName();
+    }
+
+    /** Whether messages can have other types than their {@link #names}. */
+    public static boolean areOpen(Class<?> messages) {
+        return records(messages)
+                .anyMatch(type ->
+                        NamedMessage.class.isAssignableFrom(type) || type == Object.class || type.isInterface());
     }
 
     /**

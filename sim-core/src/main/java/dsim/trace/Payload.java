@@ -1,6 +1,7 @@
 package dsim.trace;
 
 import dsim.actor.ByteString;
+import dsim.actor.NamedMessage;
 
 /**
  * A message of a program: the bytes of one write or datagram.
@@ -8,7 +9,7 @@ import dsim.actor.ByteString;
  * @param type the name in reports, counts and faults, taken from the content
  * @param text the content for people, possibly shortened
  */
-public record Payload(String type, String text, ByteString bytes, boolean isDatagram) {
+public record Payload(String type, String text, ByteString bytes, boolean isDatagram) implements NamedMessage {
 
     @Override
     public String toString() {
