@@ -138,9 +138,12 @@ public final class PythonText {
     private static BigDecimal shortest(double size) {
         BigDecimal exact = new BigDecimal(size);
         for (int digits = 1; digits < 17; digits++) {
-            BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
-            if (rounded.doubleValue() == size) {
-                return rounded.stripTrailingZeros();
+            // Above a power of two, doubles are twice as far apart as below it: there the farther decimal may fit.
+            for (RoundingMode mode : new RoundingMode[] {RoundingMode.HALF_EVEN, RoundingMode.UP}) {
+                BigDecimal rounded = exact.round(new MathContext(digits, mode));
+                if (rounded.doubleValue() == size) {
+                    return rounded.stripTrailingZeros();
+                }
             }
         }
         return exact.round(new MathContext(17, RoundingMode.HALF_EVEN));

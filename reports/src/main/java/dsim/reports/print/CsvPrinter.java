@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
  * part of a total has its own column. For a document without data, all tables are printed, separated by empty lines.
  */
 public final class CsvPrinter {
+
+    private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
+    private static final Pattern FORMULA = Pattern.compile("(^|;)(?=[ \"]*+[-+=@])");
 
     private CsvPrinter() {}
 
@@ -71,7 +75,10 @@ public final class CsvPrinter {
         return parts;
     }
 
-    private static String field(String field) {
+    /** Spreadsheets take a cell after an apostrophe as text. Some of them split lines at semicolons. */
+    private static String field(String text) {
+        String field =
+                NUMBER.matcher(text).matches() ? text : FORMULA.matcher(text).replaceAll("$1'");
         boolean isPlain = field.chars().noneMatch(c -> c == ',' || c == '"');
         return isPlain ? field : '"' + field.replace("\"", "\"\"") + '"';
     }

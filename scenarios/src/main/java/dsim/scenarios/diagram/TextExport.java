@@ -2,7 +2,10 @@ package dsim.scenarios.diagram;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import com.google.common.xml.XmlEscapers;
 import dsim.document.Numbers;
 import dsim.reports.print.JsonPrinter;
@@ -26,6 +29,9 @@ public final class TextExport {
     private static final int SHIVIZ_MAX = 50_000_000;
 
     private static final double MICROS = 1e3;
+
+    /** A slice and a gap for rounding errors. */
+    private static final int SLICE_NANOS = 3;
 
     private final SpaceTimeRecorder run;
 
@@ -87,7 +93,7 @@ public final class TextExport {
 
     /**
      * A trace in the JSON format that Perfetto and Chrome read: a process for each node, a slice for each event, and an arrow
-     * for each message.
+     * for each message. Perfetto drops slices that overlap, so each takes a nanosecond, and simultaneous ones follow each other.
      */
     public String perfetto() {
         List<String> lines = new ArrayList<>();
@@ -96,14 +102,16 @@ public final class TextExport {
             lines.add(JsonPrinter.line(
                     ImmutableMap.of("ph", "M", "name", "process_name", "pid", node + 1, "tid", 1, "args", name)));
         }
+        long beginNanos = Long.MIN_VALUE;
         for (RecordedEvent each : run.events) {
+            beginNanos = Math.max(each.atNanos, beginNanos + SLICE_NANOS);
             Map<String, Object> event = new LinkedHashMap<>();
             event.put("pid", each.node + 1);
             event.put("tid", 1);
-            event.put("ts", each.atNanos / MICROS);
+            event.put("ts", beginNanos / MICROS);
             event.put("name", words(each));
             event.put("ph", "X");
-            event.put("dur", 1);
+            event.put("dur", 1 / MICROS);
             lines.add(JsonPrinter.line(event));
             if (each.kind == Kind.SEND || each.kind == Kind.DELIVER) {
                 event.put("name", "message");
@@ -124,18 +132,27 @@ public final class TextExport {
     /** A sequence diagram for Mermaid: messages when they arrive or are lost, and what nodes report. */
     public String mermaid() {
         List<String> lines = new ArrayList<>();
-        boolean[] isUsed = new boolean[run.places.size()];
+        Map<Integer, String> participants = new TreeMap<>();
         int length = 0;
         int left = 0;
         for (RecordedEvent event : run.events) {
             String line = mermaidLine(event);
-            length += line.length() + 1;
-            if (!line.isEmpty() && length < MERMAID_MAX - 1000 - 20 * isUsed.length) {
+            if (line.isEmpty()) {
+                continue;
+            }
+            Map<Integer, String> added = Maps.asMap(
+                    Sets.difference(
+                                    ImmutableSet.of(
+                                            event.cause.node, event.isMessage() ? event.cause.peer : event.node),
+                                    participants.keySet())
+                            .immutableCopy(),
+                    node -> "    participant n" + node + " as " + mermaid(run.places.get(node)) + "\n");
+            length += line.length() + 1 + String.join("", added.values()).length();
+            if (length < MERMAID_MAX - 1000) {
                 lines.add(line);
-                isUsed[event.cause.node] = true;
-                isUsed[event.isMessage() ? event.cause.peer : event.node] = true;
+                participants.putAll(added);
             } else {
-                left += line.isEmpty() ? 0 : 1;
+                left++;
             }
         }
         StringBuilder diagram = new StringBuilder("sequenceDiagram\n");
@@ -146,12 +163,7 @@ public final class TextExport {
                         : "; the last " + Numbers.grouped(left)
                                 + " lines are left out: Mermaid draws 50,000 characters");
         diagram.append('\n');
-        for (int node = 0; node < isUsed.length; node++) {
-            if (isUsed[node]) {
-                diagram.append("    participant n").append(node).append(" as ").append(mermaid(run.places.get(node)));
-                diagram.append('\n');
-            }
-        }
+        participants.values().forEach(diagram::append);
         lines.forEach(line -> diagram.append(line).append('\n'));
         return diagram.toString();
     }
