@@ -94,7 +94,7 @@ public final class ActorStates implements TraceSink {
                     .collect(Collectors.joining(", ", "{", "}"));
         } else if (value instanceof Object[] array) {
             return text(Arrays.asList(array), depth);
-        } else if (!(value instanceof Record || value instanceof Enum) && TypeTable.contains(value.getClass())) {
+        } else if (!(value instanceof Record || value instanceof Comparable) && TypeTable.contains(value.getClass())) {
             if (depth == 1) {
                 shown.add(value);
             }
