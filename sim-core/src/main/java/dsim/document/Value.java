@@ -49,7 +49,7 @@ public sealed interface Value
     }
 
     /**
-     * A mean with its 95 % interval. Shown as {@code 12.3 ± 0.4}, where the second number is half the width of the interval.
+     * A mean with its 95 % interval. Shown as {@code 12.3 ± 0.4}, or as {@code 12.3 (12.0 to 13.1)} if the mean is off centre.
      *
      * @param low NaN: there are too few values for an interval
      */

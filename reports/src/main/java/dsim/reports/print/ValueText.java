@@ -53,14 +53,21 @@ final class ValueText {
         throw new AssertionError("unhandled: " + value);
     }
 
-    /** An estimate with its confidence interval, rounded to two significant digits of the interval. */
+    /** An estimate with its confidence interval, rounded to two significant digits of the distance to the nearer end. */
     private static String estimate(Value.Estimate estimate) {
         double half = (estimate.high() - estimate.low()) / 2;
         if (!(half > 0)) {
             return Numbers.significant(estimate.mean(), 6) + (half == 0 ? " ± 0" : "");
         }
-        int decimals = (int) StrictMath.max(0, StrictMath.min(9, 1 - StrictMath.floor(StrictMath.log10(half))));
-        return Numbers.grouped(estimate.mean(), decimals) + " ± " + Numbers.grouped(half, decimals);
+        double nearer = StrictMath.min(estimate.mean() - estimate.low(), estimate.high() - estimate.mean());
+        double scale = nearer > half / 1000 ? nearer : half;
+        int decimals = (int) StrictMath.max(0, StrictMath.min(9, 1 - StrictMath.floor(StrictMath.log10(scale))));
+        boolean isSymmetric = StrictMath.abs(estimate.low() + half - estimate.mean()) <= half / 100;
+        return Numbers.grouped(estimate.mean(), decimals)
+                + (isSymmetric
+                        ? " ± " + Numbers.grouped(half, decimals)
+                        : " (" + Numbers.grouped(estimate.low(), decimals) + " to "
+                                + Numbers.grouped(estimate.high(), decimals) + ")");
     }
 
     private static String total(Value.Total total) {

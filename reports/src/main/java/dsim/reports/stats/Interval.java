@@ -8,6 +8,11 @@ public record Interval(double low, double high) {
         return (high - low) / 2;
     }
 
+    /** The smallest interval that also contains a value. */
+    public Interval including(double value) {
+        return new Interval(StrictMath.min(low, value), StrictMath.max(high, value));
+    }
+
     /** @deprecated use {@link #low} and {@link #high} */
     @Deprecated
     public boolean holds(double value) {

@@ -37,7 +37,7 @@ public record Proportion(long hits, long trials) {
     }
 
     /** A quantile of the beta distribution. */
-    private static double quantile(double a, double b, double probability) {
+    static double quantile(double a, double b, double probability) {
         double low = 0;
         double high = 1;
         for (int i = 0; i < BISECTIONS; i++) {

@@ -1,7 +1,7 @@
 package dsim.reports.stats;
 
 /**
- * A sequential stopping rule: stop when the Student's t confidence interval of the mean is narrow enough. Repeated checks
+ * A sequential stopping rule: stop when the runs give a {@link MeanInterval}, and it is narrow enough. Repeated checks
  * reduce the actual confidence level slightly; a minimum number of runs limits this effect (Y. S. Chow, H. Robbins, <i>On the
  * Asymptotic Theory of Fixed-Width Sequential Confidence Intervals for the Mean</i>, Annals of Mathematical Statistics 36,
  * 1965).
@@ -18,9 +18,20 @@ public record StopRule(double halfWidthMax, boolean relative, int runsMax) {
 
     /** Whether to stop after these runs. */
     public boolean isEnough(Summary runs) {
-        double allowed = relative ? halfWidthMax * StrictMath.abs(runs.mean()) : halfWidthMax;
-        return runs.n() >= runsMax
-                || (runs.n() >= RUNS_MIN && runs.tInterval(0.95).halfWidth() <= allowed);
+        return isEnough(runs, MeanInterval.Kind.AMOUNT);
+    }
+
+    /** Whether to stop after these values of a kind of metric. */
+    public boolean isEnough(Summary runs, MeanInterval.Kind kind) {
+        return runs.n() >= runsMax || isMetBy(MeanInterval.of(runs, kind));
+    }
+
+    /** Whether there is an interval, with both ends close enough to the mean. */
+    public boolean isMetBy(MeanInterval found) {
+        double allowed = relative ? halfWidthMax * StrictMath.abs(found.mean()) : halfWidthMax;
+        return found.interval()
+                .filter(ends -> found.mean() - ends.low() <= allowed && ends.high() - found.mean() <= allowed)
+                .isPresent();
     }
 
     /** @deprecated use the constructor */

@@ -4,6 +4,7 @@ import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
 import java.util.Arrays;
+import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.TDistribution;
 
 /** Summary statistics: mean, standard deviation, quantiles and their intervals. Immutable. */
@@ -58,6 +59,10 @@ public final class Summary {
     /** The number of values. */
     public int n() {
         return sorted.length;
+    }
+
+    DoubleStream values() {
+        return Arrays.stream(sorted);
     }
 
     public double mean() {

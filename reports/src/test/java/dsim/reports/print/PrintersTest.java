@@ -114,7 +114,7 @@ class PrintersTest {
 
                 Metrics
                   sent      15 (OK 12 (2 to dead), PING 3)
-                  mean      12.35 ± 0.40
+                  mean      12.35 (12.00 to 12.80)
                   missing   –
 
                 Log

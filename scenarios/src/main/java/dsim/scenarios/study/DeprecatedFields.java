@@ -7,11 +7,13 @@ import com.google.common.collect.Maps;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.reports.stats.Interval;
+import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.study.SweepReport.Point;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The deprecated JSON fields of a sweep. */
 final class DeprecatedFields {
@@ -46,16 +48,17 @@ final class DeprecatedFields {
         Map<String, Object> fromFirst = new LinkedHashMap<>();
         boolean isFirst = point.point().values().equals(first.point().values());
         point.values().forEach((metric, values) -> {
-            metrics.put(metric, statistics(Summary.of(values), shown.contains(metric)));
+            metrics.put(metric, statistics(Summary.of(values), point.point().kind(metric), shown.contains(metric)));
             if (!isFirst) {
                 point.difference(metric, first)
-                        .ifPresent(difference -> fromFirst.put(metric, statistics(difference, false)));
+                        .ifPresent(difference ->
+                                fromFirst.put(metric, statistics(difference, MeanInterval.Kind.DIFFERENCE, false)));
             }
         });
         return ImmutableMap.of("values", point.point().values(), "metrics", metrics, "fromFirst", fromFirst);
     }
 
-    private static ImmutableMap<String, ?> statistics(Summary summary, boolean hasBootstrap) {
+    private static ImmutableMap<String, ?> statistics(Summary summary, MeanInterval.Kind kind, boolean hasBootstrap) {
         ImmutableMap.Builder<String, Object> fields = ImmutableMap.builder();
         fields.put("n", summary.n())
                 .put("mean", summary.mean())
@@ -63,18 +66,17 @@ final class DeprecatedFields {
                 .put("median", summary.median())
                 .put("max", summary.max());
         if (summary.n() > 1) {
-            fields.put("sd", summary.standardDeviation()).put("t95", ends(summary.tInterval(SweepReport.LEVEL)));
+            Optional<Interval> interval = MeanInterval.of(summary, kind).interval();
+            fields.put("sd", summary.standardDeviation()).put("t95", ends(interval));
             if (hasBootstrap) {
-                fields.put(
-                        "bootstrap95",
-                        ends(summary.bootstrapInterval(
-                                SweepReport.LEVEL, SweepReport.BOOTSTRAP_SAMPLES, SweepReport.BOOTSTRAP_SEED)));
+                fields.put("bootstrap95", ends(interval.map(least -> SweepReport.bootstrap(summary, least))));
             }
         }
         return fields.buildOrThrow();
     }
 
-    private static ImmutableList<Double> ends(Interval interval) {
+    private static ImmutableList<Double> ends(Optional<Interval> found) {
+        Interval interval = found.orElse(new Interval(Double.NaN, Double.NaN));
         return ImmutableList.of(interval.low(), interval.high());
     }
 }

@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * The summary of one run of a sweep.
@@ -67,6 +68,15 @@ public record RunSummary(
         if (!measured.isCurve()) { // runs have different points
             measured.parts().forEach((part, value) -> metrics.put(name + "." + part, value));
         }
+    }
+
+    /** The value of a metric, if it is finite. A type of message or a reason that did not occur counts 0. */
+    OptionalDouble value(String metric) {
+        Double value = metrics.get(metric);
+        if (value == null && (metric.startsWith("messages.by-type") || metric.startsWith("dropped.by-reason"))) {
+            return OptionalDouble.of(0);
+        }
+        return value != null && Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
     }
 
     /** The summary as a JSON object. {@link #parse} restores it. */

@@ -1,7 +1,6 @@
 package dsim.scenarios.study;
 
 import com.google.common.base.Joiner;
-import com.google.common.base.Suppliers;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
@@ -12,7 +11,6 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
-import com.google.common.primitives.ImmutableDoubleArray;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Axis;
 import dsim.document.Chart;
@@ -22,7 +20,6 @@ import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
-import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Status;
@@ -30,18 +27,20 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.reports.stats.Interval;
+import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -51,10 +50,10 @@ import java.util.stream.Stream;
 public final class SweepReport {
 
     /** The confidence level of all intervals. */
-    static final double LEVEL = 0.95;
+    private static final double LEVEL = 0.95;
 
-    static final int BOOTSTRAP_SAMPLES = 1000;
-    static final Seed BOOTSTRAP_SEED = Seed.of(1);
+    private static final int BOOTSTRAP_SAMPLES = 1000;
+    private static final Seed BOOTSTRAP_SEED = Seed.of(1);
 
     /** The maximum number of lines in a chart. */
     private static final int LINES_MAX = 6;
@@ -77,28 +76,26 @@ public final class SweepReport {
     record Point(SweepPoint point, ImmutableList<RunSummary> runs, ImmutableSortedMap<String, double[]> values) {
 
         static Point of(SweepPoint point, ImmutableList<RunSummary> runs) {
-            Map<String, ImmutableDoubleArray.Builder> values = new HashMap<>();
-            for (RunSummary run : runs) {
-                run.metrics().forEach((name, value) -> {
-                    if (Double.isFinite(value)) {
-                        values.computeIfAbsent(name, any -> ImmutableDoubleArray.builder())
-                                .add(value);
-                    }
-                });
-            }
+            Set<String> names = new HashSet<>();
+            runs.forEach(run -> names.addAll(run.metrics().keySet()));
+            Map<String, double[]> values = Maps.toMap(
+                    names,
+                    name -> runs.stream()
+                            .map(run -> run.value(name))
+                            .filter(OptionalDouble::isPresent)
+                            .mapToDouble(OptionalDouble::getAsDouble)
+                            .toArray());
             return new Point(
-                    point,
-                    runs,
-                    ImmutableSortedMap.copyOf(Maps.transformValues(
-                            values, column -> column.build().toArray())));
+                    point, runs, ImmutableSortedMap.copyOf(Maps.filterValues(values, column -> column.length > 0)));
         }
 
         long count(Status outcome) {
             return runs.stream().filter(run -> run.outcome() == outcome).count();
         }
 
-        Optional<Summary> summary(String metric) {
-            return Optional.ofNullable(values.get(metric)).map(Summary::of);
+        Optional<MeanInterval> mean(String metric) {
+            return Optional.ofNullable(values.get(metric))
+                    .map(column -> MeanInterval.of(Summary.of(column), point.kind(metric)));
         }
 
         /**
@@ -109,10 +106,10 @@ public final class SweepReport {
         Optional<Summary> difference(String metric, Point base) {
             List<Double> differences = new ArrayList<>();
             for (int i = 0; i < StrictMath.min(base.runs.size(), runs.size()); i++) {
-                Double a = base.runs.get(i).metrics().get(metric);
-                Double b = runs.get(i).metrics().get(metric);
-                if (a != null && b != null && Double.isFinite(a) && Double.isFinite(b)) {
-                    differences.add(b - a);
+                OptionalDouble a = base.runs.get(i).value(metric);
+                OptionalDouble b = runs.get(i).value(metric);
+                if (a.isPresent() && b.isPresent()) {
+                    differences.add(b.getAsDouble() - a.getAsDouble());
                 }
             }
             return differences.size() < 2 ? Optional.empty() : Optional.of(Summary.of(Doubles.toArray(differences)));
@@ -126,14 +123,11 @@ public final class SweepReport {
     }
 
     /** A run at a point. */
-    private record Run(Point at, RunSummary summary) {}
+    record Run(Point at, RunSummary summary) {}
 
-    /**
-     * A metric at a point.
-     *
-     * @param bootstrap its bootstrap interval, which takes time
-     */
-    private record Statistic(Point at, String metric, Summary summary, Supplier<Optional<Interval>> bootstrap) {}
+    /** A metric at a point. */
+    private record Statistic(
+            Point at, String metric, Summary summary, Optional<Interval> interval, Optional<Interval> bootstrap) {}
 
     /**
      * Creates a report.
@@ -191,14 +185,10 @@ public final class SweepReport {
         if (result.runs().size() > 1 && result.runs().get(0).size() > 1) {
             sections.add(differences());
         }
-        sections.add(failures(), statistics(), DeprecatedFields.of(points, shown))
+        sections.addAll(new SweepFailures(result.plan(), command).sections(runs(), result.outcome()))
+                .add(statistics(), DeprecatedFields.of(points, shown))
                 .addAll(charts());
-        sections.add(new Paragraphs(
-                "notes",
-                "Notes",
-                ImmutableList.of(
-                        "The same seeds are used at each point (common random numbers). Differences between points"
-                                + " are taken seed by seed. ± is half of a 95 % interval (Student's t).")));
+        sections.add(SweepNotes.of(result.plan(), points, shown));
         return new Document(
                 title(), result.outcome(), summary(), sections.build(), Optional.of(data()), ImmutableList.of());
     }
@@ -262,16 +252,8 @@ public final class SweepReport {
                         point -> point.count(Status.VACUOUS));
         shown.forEach(metric -> table.with(
                 Column.numbers(metric, metric, unit(metric)),
-                point -> point.summary(metric).map(SweepReport::estimate)));
+                point -> point.mean(metric).map(MeanInterval::estimate)));
         return table.build();
-    }
-
-    private static Value estimate(Summary summary) {
-        if (summary.n() == 1) {
-            return new Value.Estimate(summary.mean(), Double.NaN, Double.NaN);
-        }
-        Interval interval = summary.tInterval(LEVEL);
-        return new Value.Estimate(summary.mean(), interval.low(), interval.high());
     }
 
     /** The paired differences between each point and the first one. */
@@ -289,7 +271,9 @@ public final class SweepReport {
                         point -> StrictMath.min(base.runs().size(), point.runs().size()));
         shown.forEach(metric -> table.with(
                 Column.numbers(metric, metric, unit(metric)),
-                point -> point.difference(metric, base).map(SweepReport::estimate)));
+                point -> point.difference(metric, base)
+                        .map(pairs -> MeanInterval.of(pairs, MeanInterval.Kind.DIFFERENCE)
+                                .estimate())));
         return table.build();
     }
 
@@ -299,52 +283,12 @@ public final class SweepReport {
                 .toList();
     }
 
-    /** The runs that did not pass, each with the command that reproduces it. */
-    private Table failures() {
-        SeedList seeds = result.plan().seeds();
-        return Table.of(
-                        "failures",
-                        result.outcome() == Status.PASS ? "" : "Runs that did not pass",
-                        Iterables.filter(runs(), run -> run.summary().outcome() != Status.PASS))
-                .words(
-                        "values",
-                        paths().isEmpty() ? "" : "values",
-                        run -> run.at().point().label())
-                .words(
-                        "seed",
-                        "seed",
-                        run -> seeds.given().isEmpty()
-                                ? RunReport.seed(run.summary().seed())
-                                : seeds.text(run.summary().seed()))
-                .words("verdict", "verdict", run -> run.summary().outcome().toString())
-                .with(Column.below("says", "reason"), run -> reason(run.summary()))
-                .with(Column.below("replay", "command"), run -> command.apply(arguments(run)))
-                .build();
-    }
-
-    private String reason(RunSummary run) {
-        return run.outcome() == Status.VACUOUS
-                ? RunReport.withoutEffect(result.plan().points().get(0).scenario())
-                : run.failed().stream()
-                        .map(failure -> failure.check() + ": " + failure.says())
-                        .collect(Collectors.joining("; "));
-    }
-
-    private ImmutableList<String> arguments(Run run) {
-        ImmutableList.Builder<String> arguments = ImmutableList.builder();
-        arguments.add("--seed", result.plan().seeds().text(run.summary().seed()));
-        run.at().point().values().forEach((path, value) -> arguments.add("--set", path + "=" + value));
-        return arguments.build();
-    }
-
     /** All metrics at all points, for export. */
     private Table statistics() {
         Iterable<Statistic> all = FluentIterable.from(points)
                 .transformAndConcat(point -> Iterables.transform(
                         point.values().entrySet(),
                         column -> statistic(point, column.getKey(), Summary.of(column.getValue()))));
-        Function<Statistic, Optional<Interval>> normal =
-                row -> Optional.of(row.summary()).filter(SweepReport::hasSpread).map(each -> each.tInterval(LEVEL));
         return table("statistics", "", all, Statistic::at)
                 .words("metric", "metric", Statistic::metric)
                 .numbers("n", "n", row -> row.summary().n())
@@ -356,27 +300,35 @@ public final class SweepReport {
                         "sd",
                         "sd",
                         row -> hasSpread(row.summary()) ? Value.of(row.summary().standardDeviation(), 3) : Value.NONE)
-                .numbers("low95", "low95", row -> normal.apply(row).map(each -> Value.of(each.low(), 3)))
-                .numbers("high95", "high95", row -> normal.apply(row).map(each -> Value.of(each.high(), 3)))
+                .numbers("low95", "low95", row -> row.interval().map(each -> Value.of(each.low(), 3)))
+                .numbers("high95", "high95", row -> row.interval().map(each -> Value.of(each.high(), 3)))
                 .numbers(
                         "bootstrapLow95",
                         "bootstrapLow95",
-                        row -> row.bootstrap().get().map(each -> Value.of(each.low(), 3)))
+                        row -> row.bootstrap().map(each -> Value.of(each.low(), 3)))
                 .numbers(
                         "bootstrapHigh95",
                         "bootstrapHigh95",
-                        row -> row.bootstrap().get().map(each -> Value.of(each.high(), 3)))
+                        row -> row.bootstrap().map(each -> Value.of(each.high(), 3)))
                 .deferred();
     }
 
     private Statistic statistic(Point at, String metric, Summary summary) {
+        Optional<Interval> interval =
+                MeanInterval.of(summary, at.point().kind(metric)).interval();
         return new Statistic(
                 at,
                 metric,
                 summary,
-                Suppliers.memoize(() -> hasSpread(summary) && shown.contains(metric)
-                        ? Optional.of(summary.bootstrapInterval(LEVEL, BOOTSTRAP_SAMPLES, BOOTSTRAP_SEED))
-                        : Optional.empty()));
+                interval,
+                interval.filter(any -> shown.contains(metric)).map(least -> bootstrap(summary, least)));
+    }
+
+    /** The percentile interval alone is too short for few or skewed values, so it is never less than the interval of the mean. */
+    static Interval bootstrap(Summary summary, Interval least) {
+        return summary.bootstrapInterval(LEVEL, BOOTSTRAP_SAMPLES, BOOTSTRAP_SEED)
+                .including(least.low())
+                .including(least.high());
     }
 
     private static boolean hasSpread(Summary summary) {
@@ -465,24 +417,26 @@ public final class SweepReport {
                     .filter(point -> point.values().containsKey(metric))
                     .sorted(Comparator.comparingDouble(point -> point.at(path)))
                     .toList();
-            List<Summary> y = along.stream()
-                    .map(point -> point.summary(metric).orElseThrow())
+            List<MeanInterval> y = along.stream()
+                    .map(point -> point.mean(metric).orElseThrow())
                     .toList();
             chart.with(Series.estimates(
                     line.getKey().isEmpty() ? "mean and 95 % interval" : line.getKey(),
                     along.stream().mapToDouble(point -> point.at(path)).toArray(),
-                    y.stream().mapToDouble(Summary::mean).toArray(),
-                    y.stream().mapToDouble(each -> each.mean() - half(each)).toArray(),
-                    y.stream().mapToDouble(each -> each.mean() + half(each)).toArray()));
+                    y.stream().mapToDouble(MeanInterval::mean).toArray(),
+                    y.stream()
+                            .mapToDouble(
+                                    each -> each.interval().map(Interval::low).orElse(each.mean()))
+                            .toArray(),
+                    y.stream()
+                            .mapToDouble(
+                                    each -> each.interval().map(Interval::high).orElse(each.mean()))
+                            .toArray()));
         });
         int all = lines.keySet().size();
         return chart.caption("Means of " + heading(metric) + " with 95 % intervals."
                         + (all > LINES_MAX ? " The first " + LINES_MAX + " of " + all + " lines." : ""))
                 .build();
-    }
-
-    private static double half(Summary summary) {
-        return hasSpread(summary) ? summary.tInterval(LEVEL).halfWidth() : 0;
     }
 
     /** The empirical distribution function of a metric over the runs. */

@@ -90,14 +90,11 @@ public final class SweepRun {
 
         /** Checks the stopping rule in the order of the seeds, so that parallel runs do not change where it stops. */
         private void checkTarget(SweepPlan.Target target, RunSummary note) {
-            Double value = note.metrics().get(target.metric());
-            if (value != null && Double.isFinite(value)) {
-                values.add(value);
-            }
+            note.value(target.metric()).ifPresent(values::add);
             if (values.size() >= nextCheck) {
                 nextCheck = values.size() + 1L + values.size() / 20;
                 double[] all = values.stream().mapToDouble(Double::doubleValue).toArray();
-                if (target.rule().isEnough(Summary.of(all))) {
+                if (target.rule().isEnough(Summary.of(all), point.kind(target.metric()))) {
                     wanted = ready;
                 }
             }

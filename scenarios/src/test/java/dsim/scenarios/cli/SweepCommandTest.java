@@ -206,7 +206,7 @@ class SweepCommandTest {
                         .out());
 
         assertEquals(
-                "{\"mean\":0,\"low\":0,\"high\":0}",
+                "{\"mean\":0,\"low\":null,\"high\":null}",
                 json.get("differences").get(0).get("election.messages").toString());
     }
 
@@ -234,7 +234,7 @@ class SweepCommandTest {
             out = now;
         }
         JsonNode points = JSON.readTree(out).get("points");
-        assertEquals(10, points.get(0).get("runs").asInt());
+        assertEquals(80, points.get(0).get("runs").asInt(), "equal values give no interval");
         int runs = points.get(1).get("runs").asInt();
         assertTrue(runs > 10 && runs < 80, runs + " runs");
         JsonNode sent = points.get(1).get("election.messages");

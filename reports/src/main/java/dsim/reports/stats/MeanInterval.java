@@ -1,0 +1,149 @@
+package dsim.reports.stats;
+
+import dsim.document.Value;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * A mean with its 95 % interval, by a method that suits the values; or the reason why they give none.
+ *
+ * <p>Student's t fails where the mean depends on large values that a sample rarely contains. There, a bound is computed as if one
+ * more run had the most extreme plausible value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke,
+ * and of Learned-Miller and Thomas), approximated by the beta distribution of equal mean and variance. For values of 0 and 1 that is
+ * exactly the interval of Clopper and Pearson.
+ */
+public record MeanInterval(double mean, Optional<Interval> interval, Method method) {
+
+    private static final double LEVEL = 0.95;
+
+    /** From this skewness on, Student's t is too short on the side of the tail. */
+    private static final double SKEWED = 0.5;
+
+    /** The values that must differ from the usual one to show how large such exceptions are. */
+    private static final int EXCEPTIONS_MIN = 5;
+
+    /** With fewer exceptions, they may be far rarer than they seem. */
+    private static final int EXCEPTIONS_SURE = 10;
+
+    /** What is known of a metric beforehand. */
+    public enum Kind {
+        /** Between 0 and 1. */
+        SHARE,
+        /** Taken not to be negative if no value is. */
+        AMOUNT,
+        /** Of any sign. */
+        DIFFERENCE
+    }
+
+    /** How an interval was computed, or why there is none. */
+    public enum Method {
+        STUDENT("Student's t"),
+        BOUNDED("bounds of a share or a frequency (Clopper–Pearson, Gaffke)"),
+        SKEWED("widened for skewed or mostly equal values"),
+        FEW_RUNS("no interval with fewer than " + StopRule.RUNS_MIN + " runs"),
+        CONSTANT("no interval where all runs have the same value, since rare ones may differ"),
+        FEW_EXCEPTIONS("no interval where too few runs differ from the usual value");
+
+        private final String description;
+
+        Method(String description) {
+            this.description = description;
+        }
+
+        public String description() {
+            return description;
+        }
+    }
+
+    /** The interval for the values of independent runs. */
+    public static MeanInterval of(Summary runs, Kind kind) {
+        double usual = runs.median();
+        long exceptions = runs.values().filter(value -> value != usual).count();
+        if (runs.n() < StopRule.RUNS_MIN) {
+            return none(runs, Method.FEW_RUNS);
+        } else if (kind == Kind.SHARE && runs.min() >= 0 && runs.max() <= 1) {
+            return new MeanInterval(runs.mean(), Optional.of(within(runs, 0, 1)), Method.BOUNDED);
+        } else if (exceptions == 0) {
+            return none(runs, Method.CONSTANT);
+        }
+        boolean isFrequency = kind != Kind.DIFFERENCE && runs.values().allMatch(value -> value == 0 || value == 1);
+        if (!isFrequency && exceptions < EXCEPTIONS_MIN) {
+            return none(runs, Method.FEW_EXCEPTIONS);
+        }
+        Interval student = runs.tInterval(LEVEL);
+        Interval interval = isFrequency ? within(runs, 0, 1) : withTail(runs, student);
+        if (exceptions < EXCEPTIONS_SURE && 2 * exceptions < runs.n()) {
+            interval = interval.including(usual);
+        }
+        Method method = isFrequency ? Method.BOUNDED : interval.equals(student) ? Method.STUDENT : Method.SKEWED;
+        double low = kind != Kind.DIFFERENCE && runs.min() >= 0 ? StrictMath.max(0, interval.low()) : interval.low();
+        return new MeanInterval(runs.mean(), Optional.of(new Interval(low, interval.high())), method);
+    }
+
+    /** The form for reports. */
+    public Value.Estimate estimate() {
+        return new Value.Estimate(
+                mean,
+                interval.map(Interval::low).orElse(Double.NaN),
+                interval.map(Interval::high).orElse(Double.NaN));
+    }
+
+    private static MeanInterval none(Summary runs, Method reason) {
+        return new MeanInterval(runs.mean(), Optional.empty(), reason);
+    }
+
+    private static Interval within(Summary runs, double least, double most) {
+        return new Interval(-upperBound(negated(runs), -least), upperBound(runs, most));
+    }
+
+    private static Interval withTail(Summary runs, Interval student) {
+        double skewness = runs.values()
+                        .map(value -> (value - runs.mean()) / runs.standardDeviation())
+                        .map(z -> z * z * z)
+                        .sum()
+                * runs.n()
+                / (runs.n() - 1)
+                / (runs.n() - 2);
+        if (skewness > SKEWED) {
+            return student.including(upperBound(runs, endOfTail(runs)));
+        } else if (skewness < -SKEWED) {
+            Summary mirrored = negated(runs);
+            return student.including(-upperBound(mirrored, endOfTail(mirrored)));
+        }
+        return student;
+    }
+
+    /**
+     * The largest plausible value. The heavier a tail, the further the mean lies above the median; and few runs show little
+     * of it. The constants are calibrated, not derived: with them, the laws of {@code MeanIntervalTest} reach the level.
+     */
+    private static double endOfTail(Summary runs) {
+        Summary excess = Summary.of(runs.values()
+                .map(value -> value - runs.min())
+                .filter(value -> value > 0)
+                .toArray());
+        double heaviness = StrictMath.max(1, excess.mean() / excess.median());
+        double ofFewRuns = StrictMath.min(1000, 25 * StrictMath.pow(heaviness, 3)) / excess.n();
+        return runs.min() + excess.max() * (StrictMath.min(5, heaviness) + ofFewRuns);
+    }
+
+    /** The upper bound of the mean of values that never exceed {@code most}. */
+    private static double upperBound(Summary runs, double most) {
+        double range = most - runs.min();
+        if (range == 0) {
+            return most;
+        }
+        double[] scaled = Arrays.copyOf(
+                runs.values().map(value -> (value - runs.min()) / range).toArray(), runs.n() + 1);
+        scaled[runs.n()] = 1;
+        Summary all = Summary.of(scaled);
+        double variance = all.standardDeviation() * all.standardDeviation() * runs.n() / all.n() / (all.n() + 1);
+        double weight = all.mean() * (1 - all.mean()) / variance - 1;
+        return runs.min()
+                + range * Proportion.quantile(all.mean() * weight, (1 - all.mean()) * weight, (1 + LEVEL) / 2);
+    }
+
+    private static Summary negated(Summary runs) {
+        return Summary.of(runs.values().map(value -> -value).toArray());
+    }
+}

@@ -1,0 +1,142 @@
+package dsim.reports.stats;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.reports.stats.MeanInterval.Kind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.special.Erf;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class MeanIntervalTest {
+
+    /** Of a log-normal latency whose 99th percentile is 200 times its median. */
+    private static final double SIGMA = 2.28;
+
+    /** A distribution with its mean in closed form. */
+    record Law(String name, Kind kind, double mean, ToDoubleFunction<Random> draw) {
+
+        double[] sample(Random random, int n) {
+            return DoubleStream.generate(() -> draw.applyAsDouble(random))
+                    .limit(n)
+                    .toArray();
+        }
+    }
+
+    private static double event(Random random, double probability) {
+        return random.nextDouble() < probability ? 1 : 0;
+    }
+
+    private static double logNormal(Random random, double sigma) {
+        return StrictMath.exp(sigma * random.nextGaussian());
+    }
+
+    static List<Law> laws() {
+        double latency = StrictMath.exp(SIGMA * SIGMA / 2);
+        return List.of(
+                new Law("normal", Kind.AMOUNT, 10, r -> 10 + r.nextGaussian()),
+                new Law("rare event", Kind.AMOUNT, 0.0199, r -> event(r, 0.0199)),
+                new Law("very rare event", Kind.AMOUNT, 0.002, r -> event(r, 0.002)),
+                new Law("rare count", Kind.AMOUNT, 0.15, r -> event(r, 0.05) + event(r, 0.05) + event(r, 0.05)),
+                new Law("almost constant", Kind.AMOUNT, 48, r -> 47 + 20 * event(r, 0.05) * r.nextExponential()),
+                new Law("share near 1", Kind.SHARE, 0.98, r -> 1 - event(r, 0.04) * r.nextDouble()),
+                new Law("exponential", Kind.AMOUNT, 1, Random::nextExponential),
+                new Law("skewed to the left", Kind.DIFFERENCE, -StrictMath.exp(0.5), r -> -logNormal(r, 1)),
+                new Law("Pareto", Kind.AMOUNT, 3, r -> StrictMath.exp(r.nextExponential() / 1.5)),
+                new Law("latency", Kind.AMOUNT, latency, r -> logNormal(r, SIGMA)),
+                new Law(
+                        "Cristian's error",
+                        Kind.AMOUNT,
+                        latency * Erf.erf(SIGMA / 2),
+                        MeanIntervalTest::halfOfAsymmetry));
+    }
+
+    private static double halfOfAsymmetry(Random random) {
+        double there = logNormal(random, SIGMA);
+        double back = logNormal(random, SIGMA);
+        return Math.abs(there - back) / 2;
+    }
+
+    @ParameterizedTest
+    @MethodSource("laws")
+    void coversTheMeanWhereverItIsGiven(Law law) {
+        Random random = new Random(1);
+        for (int n : new int[] {10, 30, 100, 400}) {
+            List<Interval> given = Stream.generate(() -> MeanInterval.of(Summary.of(law.sample(random, n)), law.kind()))
+                    .limit(1000)
+                    .flatMap(each -> each.interval().stream())
+                    .toList();
+
+            assertTrue(n < 400 || given.size() > 500, "many runs give an interval");
+            assertCovers(law, given, n + " runs");
+        }
+    }
+
+    @Test
+    void coversTheMeanWhereASweepStops() {
+        Random random = new Random(1);
+        for (Law law : laws().subList(0, 7)) {
+            StopRule rule = new StopRule(law.mean() / 2, false, 600);
+
+            List<Interval> given = Stream.generate(() -> stopped(rule, law.kind(), law.sample(random, rule.runsMax())))
+                    .limit(300)
+                    .flatMap(Optional::stream)
+                    .toList();
+
+            assertCovers(law, given, "stopping");
+        }
+    }
+
+    private static Optional<Interval> stopped(StopRule rule, Kind kind, double[] values) {
+        int n = 2;
+        while (!rule.isEnough(Summary.of(Arrays.copyOf(values, n)), kind)) {
+            n = Math.min(values.length, n + 1 + n / 5);
+        }
+        return MeanInterval.of(Summary.of(Arrays.copyOf(values, n)), kind).interval();
+    }
+
+    private static void assertCovers(Law law, List<Interval> given, String where) {
+        long covering = given.stream()
+                .filter(each -> each.low() <= law.mean() && law.mean() <= each.high())
+                .count();
+        assertTrue(
+                covering >= 0.93 * given.size(), law.name() + ", " + where + ": " + covering + " of " + given.size());
+    }
+
+    /** Clopper and Pearson: without a hit in n trials, the upper bound p has (1 - p)^n = 0.025. */
+    @Test
+    void boundsAShareThatWasAlwaysZero() {
+        Interval interval = MeanInterval.of(Summary.of(new double[30]), Kind.SHARE)
+                .interval()
+                .orElseThrow();
+
+        assertEquals(0, interval.low(), 0);
+        assertEquals(1 - Math.pow(0.025, 1.0 / 30), interval.high(), 1e-9);
+    }
+
+    @Test
+    void claimsNothingForEqualValues() {
+        Summary zeros = Summary.of(new double[200]);
+
+        assertEquals(Optional.empty(), MeanInterval.of(zeros, Kind.AMOUNT).interval());
+        assertFalse(new StopRule(0.005, false, 1000).isEnough(zeros));
+    }
+
+    @Test
+    void isStudentsForSymmetricValues() {
+        Summary runs = Summary.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
+
+        assertEquals(
+                Optional.of(runs.tInterval(0.95)),
+                MeanInterval.of(runs, Kind.AMOUNT).interval());
+    }
+}

@@ -1,0 +1,99 @@
+package dsim.scenarios.study;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multimaps;
+import dsim.document.Column;
+import dsim.document.Command;
+import dsim.document.Section;
+import dsim.document.Status;
+import dsim.document.Table;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.study.SweepReport.Run;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The runs of a sweep that did not pass, each with the command that reproduces it. Programs get all of them. People get many of
+ * them in groups: the runs of one point that failed the same checks.
+ *
+ * @param command creates the command line of a single run from its seed and values
+ */
+record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> command) {
+
+    private static final int LISTED_MAX = 10;
+    private static final int SEEDS_MAX = 5;
+
+    List<Section> sections(List<Run> runs, Status outcome) {
+        List<Run> failures = runs.stream()
+                .filter(run -> run.summary().outcome() != Status.PASS)
+                .toList();
+        boolean isShown = outcome != Status.PASS;
+        return isShown && failures.size() > LISTED_MAX
+                ? List.of(each(failures, ""), grouped(failures))
+                : List.of(each(failures, isShown ? "Runs that did not pass" : ""));
+    }
+
+    private Table each(List<Run> failures, String title) {
+        return Table.of("failures", title, failures)
+                .words("values", valuesHeading(), run -> run.at().point().label())
+                .words(
+                        "seed",
+                        "seed",
+                        run -> plan.seeds().given().isEmpty()
+                                ? RunReport.seed(run.summary().seed())
+                                : seed(run))
+                .words("verdict", "verdict", run -> run.summary().outcome().toString())
+                .with(Column.below("says", "reason"), run -> reason(run.summary()))
+                .with(Column.below("replay", "command"), this::replay)
+                .build();
+    }
+
+    private Table grouped(List<Run> failures) {
+        Iterable<List<Run>> groups = Multimaps.asMap(Multimaps.index(
+                        failures,
+                        run -> List.of(
+                                run.at().point().label(),
+                                run.summary().failed().stream()
+                                        .map(RunSummary.Failure::check)
+                                        .toList())))
+                .values();
+        return Table.of("", "Runs that did not pass, by failed checks, with the first of each group", groups)
+                .words("", valuesHeading(), group -> group.get(0).at().point().label())
+                .numbers("", "runs", List::size)
+                .words("", "verdict", group -> group.get(0).summary().outcome().toString())
+                .words(
+                        "",
+                        "seeds",
+                        group -> group.stream()
+                                .limit(SEEDS_MAX)
+                                .map(this::seed)
+                                .collect(Collectors.joining(", ", "", group.size() > SEEDS_MAX ? ", ..." : "")))
+                .with(Column.below("", "reason"), group -> reason(group.get(0).summary()))
+                .with(Column.below("", "command"), group -> replay(group.get(0)))
+                .build();
+    }
+
+    private String valuesHeading() {
+        return plan.points().get(0).values().isEmpty() ? "" : "values";
+    }
+
+    private String seed(Run run) {
+        return plan.seeds().text(run.summary().seed());
+    }
+
+    private String reason(RunSummary run) {
+        return run.outcome() == Status.VACUOUS
+                ? RunReport.withoutEffect(plan.points().get(0).scenario())
+                : run.failed().stream()
+                        .map(failure -> failure.check() + ": " + failure.says())
+                        .collect(Collectors.joining("; "));
+    }
+
+    private Command replay(Run run) {
+        ImmutableList.Builder<String> arguments =
+                ImmutableList.<String>builder().add("--seed", seed(run));
+        run.at().point().values().forEach((path, value) -> arguments.add("--set", path + "=" + value));
+        return command.apply(arguments.build());
+    }
+}

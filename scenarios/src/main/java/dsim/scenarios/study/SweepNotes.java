@@ -1,0 +1,49 @@
+package dsim.scenarios.study;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
+import dsim.document.Numbers;
+import dsim.document.Paragraphs;
+import dsim.reports.stats.MeanInterval;
+import dsim.scenarios.study.SweepReport.Point;
+import java.util.List;
+
+/** Says how the intervals of a sweep were computed, and what its means do not show. */
+final class SweepNotes {
+
+    private SweepNotes() {}
+
+    static Paragraphs of(SweepPlan plan, List<Point> points, List<String> metrics) {
+        ImmutableList.Builder<String> notes = ImmutableList.builder();
+        notes.add(
+                "The same seeds are used at each point (common random numbers). Differences between points are taken seed by"
+                        + " seed. ± and (A to B) are 95 % intervals; they cannot allow for a kind of run that no seed has produced.");
+        SetMultimap<MeanInterval.Method, String> methods =
+                MultimapBuilder.treeKeys().linkedHashSetValues().build();
+        for (String metric : metrics) {
+            points.forEach(point -> point.mean(metric).ifPresent(mean -> methods.put(mean.method(), metric)));
+            long missing = points.stream()
+                    .mapToLong(point -> point.runs().size() - point.values().getOrDefault(metric, new double[0]).length)
+                    .sum();
+            if (missing > 0) {
+                notes.add(metric + " has no value in " + Numbers.counted(missing, "run")
+                        + "; its means cover the others.");
+            }
+        }
+        methods.asMap()
+                .forEach((method, names) -> notes.add(String.join(", ", names) + ": " + method.description() + "."));
+        plan.target().ifPresent(target -> {
+            long wide = points.stream()
+                    .filter(point -> point.mean(target.metric())
+                            .filter(target.rule()::isMetBy)
+                            .isEmpty())
+                    .count();
+            if (wide > 0) {
+                notes.add("The seeds ended before " + target.metric() + " had the width of --until-width, at "
+                        + Numbers.counted(wide, "point") + ".");
+            }
+        });
+        return new Paragraphs("notes", "Notes", notes.build());
+    }
+}
