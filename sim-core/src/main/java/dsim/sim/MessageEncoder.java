@@ -1,6 +1,8 @@
 package dsim.sim;
 
+import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Table;
 import com.google.common.primitives.Bytes;
 import dsim.actor.Address;
 import dsim.codec.ByteSink;
@@ -9,8 +11,7 @@ import dsim.codec.Decoded;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.OversizeException;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +47,24 @@ final class MessageEncoder {
         }
     }
 
-    private record Side(int node, Address peer) {}
+    /** One side of a connection. */
+    private static final class Side {
+        private final Codec<Object> codec;
+
+        /** The received bytes of an incomplete message. */
+        private byte[] incomplete = NOTHING;
+
+        private Side(SimNode node) {
+            this.codec = node.transport().codec(node.address);
+        }
+    }
 
     private final Encoding encoding;
     private final boolean isBypassed;
     private final int maxFrameBytes;
-    private final Map<Side, Codec<Object>> codecs = new LinkedHashMap<>();
 
-    /** Received bytes of incomplete messages. */
-    private final Map<Side, byte[]> incomplete = new LinkedHashMap<>();
+    /** By the index of the node, and its peer. */
+    private final Table<Integer, Address, Side> sides = HashBasedTable.create();
 
     private final ByteSink sink = new ByteSink();
 
@@ -109,7 +119,7 @@ final class MessageEncoder {
             return message;
         }
         sink.clear();
-        codec(from, to).encode(message, sink);
+        side(from, to).codec.encode(message, sink);
         return new Encoded(sink.toByteArray());
     }
 
@@ -117,7 +127,7 @@ final class MessageEncoder {
     Object decode(SimNode node, Address from, Encoded datagram) {
         ByteBuffer in = ByteBuffer.wrap(datagram.bytes);
         try {
-            Optional<Decoded<Object>> decoded = codec(node, from).decode(in);
+            Optional<Decoded<Object>> decoded = side(node, from).codec.decode(in);
             return decoded.isEmpty() || in.hasRemaining()
                     ? MALFORMED
                     : decoded.get().message();
@@ -137,14 +147,14 @@ final class MessageEncoder {
         if (encoded.bytes.length == 0) {
             return node.transport().onAccept().map(ImmutableList::of).orElse(ImmutableList.of());
         }
-        Side side = new Side(node.index, from);
-        byte[] before = incomplete.getOrDefault(side, NOTHING);
+        Side side = side(node, from);
+        byte[] before = side.incomplete;
         ByteBuffer in = ByteBuffer.wrap(before.length == 0 ? encoded.bytes : Bytes.concat(before, encoded.bytes));
         ImmutableList.Builder<Object> messages = ImmutableList.builder();
         try {
             while (in.hasRemaining()) {
                 int position = in.position();
-                Optional<Decoded<Object>> decoded = codec(node, from).decode(in);
+                Optional<Decoded<Object>> decoded = side.codec.decode(in);
                 if (decoded.isEmpty()) {
                     in.position(position);
                     break;
@@ -154,46 +164,39 @@ final class MessageEncoder {
         } catch (MalformedMessageException malformed) {
             return messages.add(MALFORMED).build();
         }
-        byte[] rest = new byte[in.remaining()];
-        in.get(rest);
-        if (rest.length > 0) {
-            incomplete.put(side, rest);
-        } else {
-            incomplete.remove(side);
-        }
+        side.incomplete = in.hasRemaining() ? Arrays.copyOfRange(in.array(), in.position(), in.limit()) : NOTHING;
         return messages.build();
     }
 
     /** The message that the end of a stream completes, if any; or {@link #MALFORMED}. */
     Optional<Object> decodeLast(SimNode node, Address from) {
-        Side side = new Side(node.index, from);
-        if (!codecs.containsKey(side)) {
+        Side side = sides.get(node.index, from);
+        if (side == null) {
             return Optional.empty();
         }
         try {
-            return codec(node, from)
-                    .decodeLast(ByteBuffer.wrap(incomplete.getOrDefault(side, NOTHING)))
-                    .map(Decoded::message);
+            return side.codec.decodeLast(ByteBuffer.wrap(side.incomplete)).map(Decoded::message);
         } catch (MalformedMessageException malformed) {
             return Optional.of(MALFORMED);
         }
     }
 
-    private Codec<Object> codec(SimNode node, Address peer) {
-        return codecs.computeIfAbsent(
-                new Side(node.index, peer), side -> node.transport().codec(node.address));
+    private Side side(SimNode node, Address peer) {
+        Side side = sides.get(node.index, peer);
+        if (side == null) {
+            side = new Side(node);
+            sides.put(node.index, peer, side);
+        }
+        return side;
     }
 
     /** Removes the state of a connection that has ended. */
     void forget(SimNode node, Address peer) {
-        Side side = new Side(node.index, peer);
-        codecs.remove(side);
-        incomplete.remove(side);
+        sides.remove(node.index, peer);
     }
 
     /** Removes the state of all connections of a node. */
     void forget(SimNode node) {
-        codecs.keySet().removeIf(side -> side.node == node.index);
-        incomplete.keySet().removeIf(side -> side.node == node.index);
+        sides.rowMap().remove(node.index);
     }
 }

@@ -1,6 +1,7 @@
 package dsim.algorithms.clocks;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
@@ -53,7 +54,7 @@ final class ClockChart implements ReportObserver {
     /** Errors before the first correction of a clock are too large for one picture with the bounds, so the chart begins there. */
     private void restart(TraceEvent event) {
         clocks.remove(event.node());
-        for (List<Reading> readings : clocks.values()) {
+        for (List<Reading> readings : Iterables.limit(clocks.values(), CLOCKS_MAX)) {
             Reading last = readings.get(readings.size() - 1);
             readings.clear();
             readings.add(new Reading(event.timeNanos(), last.offsetNanos(), last.boundNanos()));

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
@@ -51,6 +52,9 @@ public final class TrueClocks implements TraceSink {
     /** Nodes that have restarted: their clocks do not count until they are corrected again. */
     private final Set<Address> restarted = new HashSet<>();
 
+    /** The number of clocks by the offset of their latest reading. */
+    private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
+
     private long skewNanosMax;
 
     @Override
@@ -58,17 +62,26 @@ public final class TrueClocks implements TraceSink {
         if (event.subject() instanceof ClockRead read) {
             Reading reading = reading(event, read);
             if (reading.isTrueTimeKnown() && !restarted.contains(event.node())) {
+                forget(event.node());
                 latest.put(event.node(), reading);
+                offsets.merge(reading.offsetNanos(), 1, Integer::sum);
                 skewNanosMax = Math.max(skewNanosMax, skewNanos());
             }
         } else if (event.subject() instanceof Corrected) {
             restarted.remove(event.node());
             skewNanosMax = corrected.add(event.node()) ? 0 : skewNanosMax;
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
-            latest.remove(event.node());
+            forget(event.node());
             if (corrected.contains(event.node())) {
                 restarted.add(event.node());
             }
+        }
+    }
+
+    private void forget(Address node) {
+        Reading last = latest.remove(node);
+        if (last != null) {
+            offsets.computeIfPresent(last.offsetNanos(), (offset, clocks) -> clocks > 1 ? clocks - 1 : null);
         }
     }
 
@@ -81,13 +94,7 @@ public final class TrueClocks implements TraceSink {
 
     /** The largest difference between two clocks, by their latest readings. */
     private long skewNanos() {
-        long least = Long.MAX_VALUE;
-        long most = Long.MIN_VALUE;
-        for (Reading reading : latest.values()) {
-            least = Math.min(least, reading.offsetNanos());
-            most = Math.max(most, reading.offsetNanos());
-        }
-        return latest.isEmpty() ? 0 : most - least;
+        return offsets.isEmpty() ? 0 : offsets.lastKey() - offsets.firstKey();
     }
 
     /** {@code clock.offset}: the offset of each clock at the end, and the largest absolute one. */

@@ -2,7 +2,7 @@ package dsim.algorithms.ring;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
@@ -176,10 +176,7 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
         if (isNew(announcing)) {
             leader.accept(up.stream().max(electorate.order()).orElseThrow());
             probes.schedule();
-            ImmutableSet<ProcessId> live = ImmutableSet.copyOf(up);
-            ImmutableList<Member> next = successors.stream()
-                    .filter(member -> live.contains(member.id()))
-                    .collect(ImmutableList.toImmutableList());
+            Iterable<Member> next = Iterables.filter(successors, member -> up.contains(member.id()));
             forward(announcing, new Forwarding(new Coordinator(announcing, up), next));
         }
     }
@@ -268,7 +265,7 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
     private void skip(Lap sent) {
         Forwarding message = unacknowledged.remove(sent);
         boolean isStuck = config.bug() == Bug.NO_SKIP && message != null && message.message() instanceof Coordinator;
-        if (message != null && message.next().size() > 1 && !isStuck) {
+        if (message != null && !Iterables.isEmpty(Iterables.skip(message.next(), 1)) && !isStuck) {
             forward(sent, message.skipping());
         }
     }
@@ -278,14 +275,15 @@ public final class RingElection implements Actor<RingMessage, RingElection.Timer
      *
      * @param next the possible receivers, the nearest first; not empty
      */
-    private record Forwarding(RingMessage message, ImmutableList<Member> next) {
+    private record Forwarding(RingMessage message, Iterable<Member> next) {
 
         Address to() {
-            return next.get(0).address();
+            return next.iterator().next().address();
         }
 
         Forwarding skipping() {
-            return new Forwarding(message, next.subList(1, next.size()));
+            ImmutableList<Member> all = ImmutableList.copyOf(next);
+            return new Forwarding(message, all.subList(1, all.size()));
         }
     }
 }

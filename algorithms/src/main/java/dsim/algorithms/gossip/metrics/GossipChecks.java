@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.metrics.Deliveries.Duplicate;
 import dsim.algorithms.gossip.metrics.Failures.FalseDeath;
-import dsim.algorithms.gossip.metrics.SeedLists.Comparison;
 import dsim.algorithms.gossip.metrics.SeedLists.WrongEntry;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Condition;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.Optional;
 
 /** The conditions that a scenario can expect of a gossip network. */
 final class GossipChecks {
@@ -66,7 +66,7 @@ final class GossipChecks {
     static final class DeadReported implements Condition {
         private final Failures failures = new Failures();
         private final Overlay overlay = new Overlay();
-        private ImmutableList<PeerId> due = ImmutableList.of();
+        private Optional<PeerId> due = Optional.empty();
         private long computedAt = -1;
 
         @Override
@@ -79,7 +79,7 @@ final class GossipChecks {
                     computedAt = now;
                     due = failures.unreported().values().stream()
                             .filter(peer -> failures.isDetected(peer) || overlay.isWatched(peer.address()))
-                            .collect(ImmutableList.toImmutableList());
+                            .findFirst();
                 }
             }
         }
@@ -101,7 +101,7 @@ final class GossipChecks {
 
         @Override
         public Address node() {
-            return due.isEmpty() ? TraceEvent.noNode() : due.get(0).address();
+            return due.map(PeerId::address).orElse(TraceEvent.noNode());
         }
     }
 
@@ -109,8 +109,6 @@ final class GossipChecks {
     static final class SeedsKnow implements Condition {
         private final Overlay overlay = new Overlay();
         private final SeedLists lists = new SeedLists(overlay);
-        private Comparison comparison = lists.compare();
-        private long comparedAt;
 
         @Override
         public void on(TraceEvent event) {
@@ -118,17 +116,9 @@ final class GossipChecks {
             lists.on(event);
         }
 
-        private Comparison comparison() {
-            if (lists.changes() != comparedAt) {
-                comparedAt = lists.changes();
-                comparison = lists.compare();
-            }
-            return comparison;
-        }
-
         @Override
         public boolean holds() {
-            return lists.isReported() && comparison().wrong() == 0;
+            return lists.isReported() && lists.example().isEmpty();
         }
 
         @Override
@@ -136,25 +126,23 @@ final class GossipChecks {
             if (!lists.isReported()) {
                 return "no seed has reported its list";
             }
-            return comparison()
-                    .example()
+            return lists.example()
                     .map(each -> each.seed().host() + " lists "
                             + each.entry().address().host() + " with degree "
                             + each.entry().degree() + " instead of " + each.degree())
-                    .orElseGet(() -> "all " + comparison().entries() + " entries have the correct degree");
+                    .orElseGet(() -> "all " + lists.compare().entries() + " entries have the correct degree");
         }
 
         @Override
         public ImmutableList<Address> involved() {
-            return comparison()
-                    .example()
+            return lists.example()
                     .map(each -> ImmutableList.of(each.entry().address()))
                     .orElse(ImmutableList.of());
         }
 
         @Override
         public Address node() {
-            return comparison().example().map(WrongEntry::seed).orElse(TraceEvent.noNode());
+            return lists.example().map(WrongEntry::seed).orElse(TraceEvent.noNode());
         }
     }
 }

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * The graph of live peers. Two peers are linked if each has the other among its neighbours. Links to dead peers and one-sided
@@ -38,11 +40,15 @@ final class Overlay implements TraceSink {
     private final List<Peer> peers = new ArrayList<>();
     private Optional<OverlayPaths> paths = Optional.empty();
     private long changes;
+    private IntConsumer onDegree = number -> {};
 
     private static final class Peer {
         private boolean hasJoined;
         private long incarnation;
         private int degree;
+
+        /** The number of live peers that have it among their neighbours. */
+        private int watchers;
 
         /** Remote until it reports something itself. */
         private State state = State.REMOTE;
@@ -74,9 +80,11 @@ final class Overlay implements TraceSink {
                 countLinks(node, -1);
                 Peer dead = new Peer();
                 dead.state = State.DEAD;
+                dead.watchers = peers.get(node).watchers;
                 dead.lastNeighbours =
                         ImmutableIntArray.copyOf(peers.get(node).neighbours.toArray());
                 peers.set(node, dead);
+                onDegree.accept(node);
                 change();
             }
         }
@@ -93,12 +101,12 @@ final class Overlay implements TraceSink {
             peer.hasJoined = true;
             countLinks(number, 1);
         }
+        onDegree.accept(number);
     }
 
     private void add(int node, int neighbour) {
-        if (peers.get(node).neighbours.add(neighbour) && isLinked(node, neighbour)) {
-            peers.get(node).degree++;
-            peers.get(neighbour).degree++;
+        if (peers.get(node).neighbours.add(neighbour)) {
+            countLink(node, neighbour, 1);
         }
     }
 
@@ -108,21 +116,27 @@ final class Overlay implements TraceSink {
             dead.state = State.DEAD;
             dead.lastNeighbours = ImmutableIntArray.of(node);
         }
-        if (isLinked(node, neighbour)) {
-            peers.get(node).degree--;
-            peers.get(neighbour).degree--;
+        if (peers.get(node).neighbours.contains(neighbour)) {
+            countLink(node, neighbour, -1);
+            peers.get(node).neighbours.remove(neighbour);
         }
-        peers.get(node).neighbours.remove(neighbour);
     }
 
-    /** Adds all links of a peer to the degrees, or subtracts them. */
+    /** Adds all links of a peer to the degrees and watchers, or subtracts them. */
     private void countLinks(int node, int sign) {
-        peers.get(node).neighbours.forEach(neighbour -> {
-            if (isLinked(node, neighbour)) {
-                peers.get(node).degree += sign;
-                peers.get(neighbour).degree += sign;
-            }
-        });
+        peers.get(node).neighbours.forEach(neighbour -> countLink(node, neighbour, sign));
+    }
+
+    private void countLink(int node, int neighbour, int sign) {
+        if (peers.get(node).hasJoined) {
+            peers.get(neighbour).watchers += sign;
+        }
+        if (isLinked(node, neighbour)) {
+            peers.get(node).degree += sign;
+            peers.get(neighbour).degree += sign;
+            onDegree.accept(node);
+            onDegree.accept(neighbour);
+        }
     }
 
     private boolean isLinked(int one, int other) {
@@ -137,6 +151,11 @@ final class Overlay implements TraceSink {
     private void change() {
         changes++;
         paths = Optional.empty();
+    }
+
+    /** Sets the listener that receives each peer whose degree or membership has changed. */
+    void onChange(Consumer<Address> listener) {
+        onDegree = number -> listener.accept(numbers.address(number));
     }
 
     /** Increases whenever the overlay changes. */
@@ -161,7 +180,7 @@ final class Overlay implements TraceSink {
     /** Whether a live peer has this one, live or dead, among its neighbours. */
     boolean isWatched(Address peer) {
         int number = numbers.find(peer);
-        return number >= 0 && peers.stream().anyMatch(each -> each.hasJoined && each.neighbours.contains(number));
+        return number >= 0 && peers.get(number).watchers > 0;
     }
 
     /** The number of links of a peer; 0 if it is unknown. */

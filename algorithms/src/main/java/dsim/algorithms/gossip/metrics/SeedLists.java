@@ -1,7 +1,9 @@
 package dsim.algorithms.gossip.metrics;
 
+import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.GossipObservation.ListReported;
@@ -10,6 +12,7 @@ import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,11 +30,16 @@ final class SeedLists implements TraceSink {
 
     private final Overlay overlay;
     private final Map<Address, SeedState> seeds = new LinkedHashMap<>();
-    private long reports;
 
     private static final class SeedState {
         private ImmutableList<PeerEntry> list = ImmutableList.of();
         private final Map<Address, PeerId> registered = new HashMap<>();
+
+        /** The position of each peer in the list. */
+        private Map<Address, Integer> positions = ImmutableMap.of();
+
+        /** The positions of the entries with a wrong degree. */
+        private final BitSet wrong = new BitSet();
     }
 
     record WrongEntry(Address seed, PeerEntry entry, int degree) {}
@@ -44,7 +52,7 @@ final class SeedLists implements TraceSink {
      * @param ghosts all other entries
      * @param degreeSum the sum of the listed degrees, each peer once; twice the number of links if all is correct
      */
-    record Comparison(long entries, long wrong, long ghosts, long degreeSum, Optional<WrongEntry> example) {}
+    record Comparison(long entries, long wrong, long ghosts, long degreeSum) {}
 
     /**
      * Compares with an overlay.
@@ -53,17 +61,17 @@ final class SeedLists implements TraceSink {
      */
     SeedLists(Overlay overlay) {
         this.overlay = overlay;
+        overlay.onChange(peer -> seeds.values().forEach(seed -> check(seed, peer)));
     }
 
     @Override
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             if (event.subject() instanceof ListReported book) {
-                seed(event.node()).list = book.peers();
-                reports++;
+                onList(seed(event.node()), book.peers());
             } else if (event.subject() instanceof Registered registered) {
                 seed(event.node()).registered.put(registered.peer().address(), registered.peer());
-                reports++;
+                check(seed(event.node()), registered.peer().address());
             }
         }
     }
@@ -72,9 +80,38 @@ final class SeedLists implements TraceSink {
         return seeds.computeIfAbsent(node, unknown -> new SeedState());
     }
 
-    /** Increases whenever {@link #compare} may yield another result. */
-    long changes() {
-        return overlay.changes() + reports;
+    private void onList(SeedState seed, ImmutableList<PeerEntry> list) {
+        seed.list = list;
+        seed.positions = Maps.uniqueIndex(
+                ContiguousSet.closedOpen(0, list.size()),
+                position -> list.get(position).address());
+        seed.wrong.clear();
+        list.forEach(entry -> check(seed, entry.address()));
+    }
+
+    private void check(SeedState seed, Address peer) {
+        Integer position = seed.positions.get(peer);
+        if (position != null) {
+            seed.wrong.set(
+                    position, overlay.degree(peer) != seed.list.get(position).degree() && !isGhost(seed, peer));
+        }
+    }
+
+    private boolean isGhost(SeedState seed, Address listed) {
+        PeerId peer = seed.registered.get(listed);
+        return peer == null || !overlay.isMember(peer);
+    }
+
+    /** The last entry with a wrong degree. */
+    Optional<WrongEntry> example() {
+        Optional<WrongEntry> example = Optional.empty();
+        for (Map.Entry<Address, SeedState> seed : seeds.entrySet()) {
+            if (!seed.getValue().wrong.isEmpty()) {
+                PeerEntry entry = seed.getValue().list.get(seed.getValue().wrong.length() - 1);
+                example = Optional.of(new WrongEntry(seed.getKey(), entry, overlay.degree(entry.address())));
+            }
+        }
+        return example;
     }
 
     boolean isReported() {
@@ -86,25 +123,19 @@ final class SeedLists implements TraceSink {
         long wrong = 0;
         long ghosts = 0;
         Map<Address, Integer> degrees = new LinkedHashMap<>();
-        Optional<WrongEntry> example = Optional.empty();
-        for (Map.Entry<Address, SeedState> seed : seeds.entrySet()) {
-            for (PeerEntry listed : seed.getValue().list) {
-                PeerId peer = seed.getValue().registered.get(listed.address());
-                if (peer == null || !overlay.isMember(peer)) {
+        for (SeedState seed : seeds.values()) {
+            wrong += seed.wrong.cardinality();
+            for (PeerEntry listed : seed.list) {
+                if (isGhost(seed, listed.address())) {
                     ghosts++;
-                    continue;
-                }
-                entries++;
-                degrees.put(listed.address(), listed.degree());
-                int degree = overlay.degree(peer.address());
-                if (degree != listed.degree()) {
-                    wrong++;
-                    example = Optional.of(new WrongEntry(seed.getKey(), listed, degree));
+                } else {
+                    entries++;
+                    degrees.put(listed.address(), listed.degree());
                 }
             }
         }
         long sum = degrees.values().stream().mapToLong(Integer::longValue).sum();
-        return new Comparison(entries, wrong, ghosts, sum, example);
+        return new Comparison(entries, wrong, ghosts, sum);
     }
 
     Measurement wrongDegrees() {
