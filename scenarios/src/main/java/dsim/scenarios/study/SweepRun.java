@@ -152,7 +152,7 @@ public final class SweepRun {
     private void onFinished(Batch batch, ImmutableList<RunSummary> finished) {
         SweepPoint point = batch.progress().point;
         if (point.scenario().hasPrograms() && !Journal.keyOf(point).equals(batch.progress().key)) {
-            throw new ProgramException("a file of the programs was edited during the sweep: start it again");
+            throw new ProgramException("a file that the programs name was changed during the sweep: start it again");
         }
         for (int i = 0; i < finished.size(); i++) {
             try {

@@ -76,7 +76,7 @@ class PythonProcessIT {
         lab.write("a.py", """
                 import secrets, uuid
                 class Peer: pass
-                print({Peer() for _ in range(9)}, set('abcdef'), object(), id([]), __file__)
+                print({Peer() for _ in range(9)}, set('abcdef'), object(), id([]), __file__, os.path.getmtime(__file__))
                 print(uuid.uuid1(), uuid.uuid4(), secrets.token_hex(), random.Random().random(), os.getpid())
                 """);
         lab.run(ALONE);

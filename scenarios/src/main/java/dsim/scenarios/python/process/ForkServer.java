@@ -27,6 +27,7 @@ final class ForkServer {
             "channel",
             "clock",
             "commands",
+            "descriptors",
             "disk",
             "endpoints",
             "entropy",

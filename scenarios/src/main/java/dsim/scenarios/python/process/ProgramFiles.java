@@ -2,9 +2,9 @@ package dsim.scenarios.python.process;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import dsim.scenarios.python.PythonCommand;
 import dsim.scenarios.python.Template;
 import java.io.File;
@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,22 +23,30 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Finds the files of a program without running it: its source file, and the modules and data near it whose names are made of
- * words that its sources, arguments or input contain. So reports and scenarios in the same directory do not count. Installed
- * packages are not covered.
+ * Finds the files of a program without running it: its source file, the modules near it that it imports, and the data whose names
+ * are made of words in its string literals, arguments or input. So reports and scenarios in the same directory do not count.
+ * Installed packages are not covered.
  */
 final class ProgramFiles {
 
     private static final int DEPTH_MAX = 6;
     private static final Splitter WORDS = Splitter.onPattern("\\P{L}+").omitEmptyStrings();
-    private static final Pattern LEAVES_DIRECTORY = Pattern.compile("sys\\.path|['\"/]\\.\\.[/'\"]|\\.parent\\.parent");
-    private static final ImmutableSet<String> LISTINGS =
-            ImmutableSet.of("glob", "rglob", "listdir", "scandir", "iterdir");
+    private static final Pattern IMPORT = Pattern.compile("\\b(?:from\\h+\\S+\\h+)?import\\b\\h*(?:\\([^)]*|.*)");
+    private static final Pattern LITERAL = Pattern.compile("'[^'\\n]*'|\"[^\"\\n]*\"");
+    private static final Pattern IMPORTS_BY_NAME = Pattern.compile("importlib|__import__|runpy|\\bexec\\(");
+    private static final Pattern LEAVES_DIRECTORY =
+            Pattern.compile("sys\\.path|\\.\\./|join\\(.*['\"]\\.\\.['\"]|\\.parent\\.parent");
+    private static final Pattern LISTS = Pattern.compile("(?:glob|listdir|scandir|iterdir|os\\.walk)\\(");
 
-    private final Set<String> words = new HashSet<>(ImmutableList.of("py", "init"));
+    /** The words in the names of modules, and in those of other files. Digits are left out, since programs compute them. */
+    private final Set<String> moduleWords = new HashSet<>(ImmutableList.of("py", "init"));
+
+    private final Set<String> dataWords = new HashSet<>();
     private final Set<Path> directories = new LinkedHashSet<>();
     private final SortedSet<Path> files = new TreeSet<>();
+    private boolean importsByName;
     private boolean leavesDirectory;
+    private boolean lists;
 
     private ProgramFiles() {}
 
@@ -60,17 +67,17 @@ final class ProgramFiles {
     private void start(PythonNode node, List<String> typed) throws IOException {
         directories.add(node.cwd());
         directories.add(Objects.requireNonNull(node.script().getParent()));
-        add(node.script());
-        read(node.script());
+        addSource(node.script());
         PythonCommand command = node.command();
         List<String> input = Lists.transform(node.config().input(), Template::text);
+        WORDS.split(node.name()).forEach(dataWords::add);
         for (String text :
                 Iterables.concat(command.arguments(), command.environment().values(), input, typed)) {
-            WORDS.split(text + " " + node.name()).forEach(words::add);
+            WORDS.split(text).forEach(dataWords::add);
             File named =
                     text.startsWith("/") ? new File(text) : new File(node.cwd().toFile(), text);
-            if (named.isFile()) {
-                add(named.toPath().normalize());
+            if (named.isFile()) { // unlike Path, File accepts any text
+                files.add(named.toPath().normalize());
             }
         }
     }
@@ -78,51 +85,52 @@ final class ProgramFiles {
     private void searchAll() throws IOException {
         for (Path directory : directories) {
             search(directory, 0);
-            if (leavesDirectory && directory.getParent() != null) {
-                search(directory.getParent(), 0);
+            if (leavesDirectory && directory.getNameCount() > 1) {
+                search(Objects.requireNonNull(directory.getParent()), 0);
             }
         }
     }
 
     private void search(Path directory, int depth) throws IOException {
-        for (String name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
-            if (isNamed(name) || isListed(name, depth)) {
-                Path entry = directory.resolve(name);
-                if (Files.isRegularFile(entry) && Files.isReadable(entry)) {
-                    add(entry);
-                } else if (depth < DEPTH_MAX && isOfProgram(entry)) {
-                    search(entry, depth + 1);
+        for (File entry : Objects.requireNonNullElse(directory.toFile().listFiles(File::canRead), new File[0])) {
+            List<String> words = WORDS.splitToList(entry.getName());
+            if (entry.isDirectory()) {
+                if (depth < DEPTH_MAX && Sets.union(moduleWords, dataWords).containsAll(words) && mayEnter(entry)) {
+                    search(entry.toPath(), depth + 1);
                 }
+            } else if (entry.getName().endsWith(".py")) {
+                if ((importsByName ? Sets.union(moduleWords, dataWords) : moduleWords).containsAll(words)) {
+                    addSource(entry.toPath());
+                }
+            } else if (entry.isFile() && isData(words, depth)) {
+                files.add(entry.toPath());
             }
         }
     }
 
-    private boolean isNamed(String name) {
-        return words.containsAll(WORDS.splitToList(name));
-    }
-
     /** A program that lists directories may read files of which it names only the directory or the extension. */
-    private boolean isListed(String name, int depth) {
-        return !Collections.disjoint(words, LISTINGS)
-                && (depth > 0 || words.contains(name.substring(name.lastIndexOf('.') + 1)));
+    private boolean isData(List<String> words, int depth) {
+        return dataWords.containsAll(words) || lists && (depth > 0 || dataWords.contains(Iterables.getLast(words)));
     }
 
-    private boolean isOfProgram(Path directory) {
-        return !directories.contains(directory)
-                && !directory.getFileName().toString().matches("\\..*|dsim-runs|__pycache__")
-                && !Files.exists(directory.resolve("pyvenv.cfg"))
-                && directory.getNameCount() > 1;
+    private boolean mayEnter(File directory) {
+        return !directories.contains(directory.toPath())
+                && !directory.getName().matches("\\..*|dsim-runs|__pycache__")
+                && !new File(directory, "pyvenv.cfg").exists();
     }
 
-    private void add(Path file) throws IOException {
-        if (files.add(file) && file.toString().endsWith(".py")) {
-            read(file);
+    private void addSource(Path source) throws IOException {
+        if (files.add(source)) {
+            String text = new String(Files.readAllBytes(source), StandardCharsets.UTF_8).replaceAll("\\\\\\R", " ");
+            IMPORT.matcher(text)
+                    .results()
+                    .forEach(found -> WORDS.split(found.group()).forEach(moduleWords::add));
+            LITERAL.matcher(text)
+                    .results()
+                    .forEach(found -> WORDS.split(found.group()).forEach(dataWords::add));
+            importsByName |= IMPORTS_BY_NAME.matcher(text).find();
+            leavesDirectory |= LEAVES_DIRECTORY.matcher(text).find();
+            lists |= LISTS.matcher(text).find();
         }
-    }
-
-    private void read(Path source) throws IOException {
-        String text = new String(Files.readAllBytes(source), StandardCharsets.UTF_8);
-        WORDS.split(text).forEach(words::add);
-        leavesDirectory |= LEAVES_DIRECTORY.matcher(text).find();
     }
 }

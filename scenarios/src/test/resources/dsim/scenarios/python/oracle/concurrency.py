@@ -1,5 +1,6 @@
 import atexit
 import concurrent.futures
+import multiprocessing.pool
 import os
 import queue
 import signal
@@ -38,6 +39,24 @@ print(threading.Event().wait(0.01), threading.Semaphore(0).acquire(timeout=0.01)
 
 pool = concurrent.futures.ThreadPoolExecutor()
 print(sorted(done.result() for done in concurrent.futures.as_completed(pool.submit(pow, 2, n) for n in range(5))))
+
+with multiprocessing.pool.ThreadPool(2) as threads, multiprocessing.Lock():
+    print(threads.map(abs, [-1, -2]))
+
+reading, writing = os.pipe()
+threading.Timer(0.01, os.write, [writing, b"piped"]).start()
+print(os.read(reading, 9))
+
+
+def hog():
+    while flag:
+        with lock:
+            time.sleep(0.001)
+
+
+threading.Thread(target=hog).start()
+with lock:
+    flag.clear()
 
 signal.signal(signal.SIGALRM, lambda *_: os.kill(os.getpid(), signal.SIGINT))
 try:

@@ -1,6 +1,6 @@
 """Subscribes to a price feed and keeps the latest quotes. Usage: subscriber.py HOST PORT
 
-It has a defect that shows only when quotes stay away: `dsim hunt chaos.yaml` finds it.
+It has a defect that shows only when a quote gets stale: `dsim hunt chaos.yaml` finds it.
 """
 
 import socket

@@ -31,7 +31,7 @@ def _run(command: Any, call: str) -> tuple[int, str]:
     line = command if isinstance(command, str) else " ".join(map(os.fsdecode, command))
     path, *arguments = line.partition(">")[0].split() or [""]
     name = os.path.basename(path)
-    if name in ("", "clear", "cls", "color", "title", "cls||clear"):
+    if name in ("", "clear", "cls", "color", "title", "cls||clear") or line == "uname -p":  # `platform` asks
         return 0, ""
     if name not in ("ping", "hostname") or any(operator in line for operator in ("|", ";", "&&")):
         reports.unsupported(f"{call}({line!r})")

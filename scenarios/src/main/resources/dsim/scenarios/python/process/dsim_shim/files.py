@@ -7,6 +7,7 @@ import contextlib
 import errno
 import io
 import os
+import time
 import weakref
 from builtins import open as real_open
 from collections.abc import Callable, Iterator
@@ -24,6 +25,9 @@ _HIDDEN = ("dsim-runs", "__pycache__")
 
 _STANDARD_STREAMS = {0: 0, 1: 1, 2: 2, "/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
+_EPOCH = 946_684_800.0
+
+_written_at: dict[str, float] = {}
 _open_files: list[weakref.ref[Any]] = []
 
 
@@ -47,8 +51,19 @@ def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *nam
 
 
 def _os_open(path: Any, flags: int, mode: int = 0o666, **options: Any) -> Any:
+    if flags & WRITE_FLAGS:
+        _written_at[disk.to_read(os.fsdecode(path))] = time.time()
     translate = disk.to_write if flags & WRITE_FLAGS else disk.to_read
     return _on_disk(real_os_open, translate, "path")(path, flags & ~os.O_NOFOLLOW, mode, **options)
+
+
+def _stat(path: Any, **options: Any) -> os.stat_result:
+    """The times of a file are when this process last opened it for writing, or else the beginning of the run."""
+    real, seconds = stat(path, **options), _written_at.get(path, _EPOCH)
+    fields = {name: getattr(real, name) for name in ("st_blksize", "st_blocks", "st_rdev")}
+    for name in ("st_atime", "st_mtime", "st_ctime"):
+        fields.update({name: seconds, name + "_ns": round(seconds * 1e9)})
+    return os.stat_result((*real[:7], *[int(seconds)] * 3), fields)
 
 
 class LogFile(io.TextIOWrapper):
@@ -182,10 +197,10 @@ def install() -> None:
         "chdir": _chdir,
         "getcwd": lambda: disk.cwd,
         "readlink": _readlink,
-        "lstat": _on_disk(stat, disk.to_read, "path"),
+        **dict.fromkeys(("stat", "lstat", "fstat"), _on_disk(_stat, disk.to_read, "path")),
         "listxattr": lambda *_args, **_options: [],
     }
-    for name in ("stat", "access", "statvfs"):
+    for name in ("access", "statvfs"):
         simulated[name] = _on_disk(getattr(os, name), disk.to_read, "path")
     for name in ("mkdir", "rmdir", "remove", "unlink", "chmod", "chown", "utime", "truncate"):
         simulated[name] = _on_disk(getattr(os, name), disk.to_write, "path")

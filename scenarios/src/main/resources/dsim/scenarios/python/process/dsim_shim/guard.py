@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import _posixsubprocess
-import os
 import signal
 import sys
 from typing import Any
@@ -39,10 +38,9 @@ def _refuse(module: str, cls: str, method: str, call: str) -> None:
 
 def start() -> None:
     replace(_posixsubprocess, fork_exec=reports.refusal("starting a process"))
-    replace(os, pipe=reports.refusal("os.pipe"))
     replace(signal, sigwait=reports.refusal("signal.sigwait"))
     _refuse("multiprocessing.process", "BaseProcess", "start", "multiprocessing.Process.start")
-    for method in ("Pool", "Queue", "Pipe", "Manager", "Lock", "RLock", "Event", "Semaphore", "Condition"):
+    for method in ("Pool", "Manager"):
         _refuse("multiprocessing.context", "BaseContext", method, "multiprocessing." + method)
     _refuse("ssl", "SSLContext", "wrap_socket", "ssl.SSLContext.wrap_socket")
     _refuse("ssl", "SSLContext", "wrap_bio", "ssl.SSLContext.wrap_bio")

@@ -9,6 +9,7 @@ import gc
 import json
 import logging
 import os
+import resource
 import signal
 import sys
 import time
@@ -17,6 +18,7 @@ from typing import Any, NoReturn
 from . import (
     channel,
     clock,
+    descriptors,
     disk,
     endpoints,
     entropy,
@@ -32,6 +34,8 @@ from . import (
     threads,
 )
 from .patching import replace
+
+FILE_BYTES_MAX = 1 << 30
 
 
 def _await_step() -> None:
@@ -72,6 +76,8 @@ def _prepare(setup: dict[str, Any]) -> None:
     # dsim sends SIGTERM to a process that does not answer, and reads from this file where it was.
     stacks = os.open(setup["stacks"], os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
     faulthandler.register(signal.SIGTERM, stacks, chain=True)
+    with contextlib.suppress(ValueError):  # the user has a lower limit
+        resource.setrlimit(resource.RLIMIT_FSIZE, (FILE_BYTES_MAX, FILE_BYTES_MAX))
     os.chdir(setup["cwd"])
     os.environ.update(setup["environment"])
     time.tzset()
@@ -80,7 +86,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     scheduler.start(int(setup["seed"]), _idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
-    for module in (threads, terminal, signals, guard):
+    for module in (threads, terminal, descriptors, signals, guard):
         module.start()
     replace(os, _exit=_exit)
 

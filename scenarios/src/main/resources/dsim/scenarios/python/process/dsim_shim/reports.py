@@ -35,8 +35,8 @@ def is_program(path: str) -> bool:
 def portable(text: str) -> str:
     """The text as a word of the channel, without what differs between processes and machines."""
     text = text.replace(_SHIM, "dsim_shim/").replace(_LIBRARY, "")
-    if folder != os.sep:
-        text = text.replace(folder + os.sep, "").replace(folder, ".")
+    if folder != os.sep and folder in text:
+        text = re.sub(re.escape(folder) + r"(?![\w-])", ".", text.replace(folder + os.sep, ""))
     return channel.encode(_MEMORY_ADDRESS.sub("0", text)[:TEXT_MAX])
 
 
@@ -111,6 +111,17 @@ def _report_tasks(asyncio: Any) -> None:
     replace(asyncio.BaseEventLoop, default_exception_handler=handler)
 
 
+def _hide_shim_in_tracebacks() -> None:
+    format_stack = traceback.StackSummary.format
+
+    def format_without_shim(stack: traceback.StackSummary, **options: Any) -> list[str]:
+        visible = traceback.StackSummary(frame for frame in stack if not frame.filename.startswith(_SHIM))
+        return format_stack(visible, **options)
+
+    replace(traceback.StackSummary, format=format_without_shim)
+
+
 def install() -> None:
+    _hide_shim_in_tracebacks()
     after_import("socketserver", _report_handlers)
     after_import("asyncio", _report_tasks)

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import io
-import os
 import sys
-from os import read, write
 from typing import Any
 
 from . import channel, reports, scheduler
@@ -38,7 +36,7 @@ class Lines:
 screen = Lines("")
 
 
-def _read(size: int) -> bytes:
+def read(size: int) -> bytes:
     screen.end_line()  # the prompt
     scheduler.wait(lambda: typed)
     line = bytes(typed[: min(size, typed.index(b"\n") + 1)])
@@ -46,7 +44,7 @@ def _read(size: int) -> bytes:
     return line
 
 
-def _write(data: bytes) -> int:
+def write(data: bytes) -> int:
     screen.write(data.decode("utf-8", "replace"))
     if data.endswith(b"\n"):
         scheduler.after_system_call()
@@ -70,12 +68,12 @@ class Device(io.RawIOBase):
         return self._descriptor != 0
 
     def readinto(self, buffer: Any) -> int:
-        data = _read(len(buffer))
+        data = read(len(buffer))
         buffer[: len(data)] = data
         return len(data)
 
     def write(self, data: Any) -> int:
-        return _write(bytes(data))
+        return write(bytes(data))
 
 
 def text_stream(descriptor: int) -> io.TextIOWrapper[Any]:
@@ -90,9 +88,4 @@ def on_typed(line: str) -> None:
 def start() -> None:
     for descriptor, name in enumerate(("stdin", "stdout", "stderr")):
         replace(sys, **dict.fromkeys((name, f"__{name}__"), text_stream(descriptor)))
-    replace(
-        os,
-        read=lambda descriptor, size: _read(size) if descriptor == 0 else read(descriptor, size),
-        write=lambda descriptor, data: _write(bytes(data)) if descriptor in (1, 2) else write(descriptor, data),
-    )
     after_import("getpass", lambda module: replace(module, getpass=lambda prompt="Password: ": input(prompt)))

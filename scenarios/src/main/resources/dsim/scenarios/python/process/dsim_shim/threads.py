@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from . import channel, reports, scheduler
-from .patching import hide, replace
+from .patching import after_import, hide, replace
 
 THREADS_MAX = 2000
 
@@ -145,9 +145,18 @@ def join_all() -> None:
     scheduler.wait(lambda: all(thread.daemon or not _is_alive(thread) for thread in _threading._active.values()))
 
 
+def _use_threads(multiprocessing: Any) -> None:
+    """Programs also use the locks and queues of `multiprocessing` between threads."""
+    for name in ("Lock", "RLock", "Event", "Semaphore", "BoundedSemaphore", "Condition", "Barrier"):
+        setattr(multiprocessing.BaseContext, name, staticmethod(getattr(_threading, name)))
+    queue = importlib.import_module("queue").Queue
+    replace(multiprocessing.BaseContext, Queue=queue, JoinableQueue=queue)
+
+
 def install() -> None:
     global _threading
     hide("_queue")
+    after_import("multiprocessing.context", _use_threads)
     _threading = importlib.import_module("threading")
     replace(_threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, excepthook=lambda _arguments: None)
     replace(_threading, local=importlib.import_module("_threading_local").local)
