@@ -9,10 +9,30 @@ import com.google.common.collect.ImmutableList;
  */
 public record Command(ImmutableList<String> words) implements Value {
 
-    /** The command line for a POSIX shell. */
+    /** The command line for the shell of this system. */
     @Override
     public String toString() {
-        return String.join(" ", words.stream().map(Command::quoted).toList());
+        return line(System.getProperty("os.name", "").startsWith("Windows"));
+    }
+
+    /** The command line for {@code cmd.exe}, or for a POSIX shell. */
+    String line(boolean isWindows) {
+        return String.join(
+                " ",
+                words.stream()
+                        .map(word -> isWindows ? quotedForWindows(word) : quoted(word))
+                        .toList());
+    }
+
+    /** Backslashes count only before a quotation mark. A percent sign can be escaped only outside of the marks. */
+    private static String quotedForWindows(String word) {
+        return word.matches("[A-Za-z0-9_./\\\\=:+-]+")
+                ? word
+                : '"'
+                        + word.replaceAll("(\\\\+)(?=[\"%]|$)", "$1$1")
+                                .replace("\"", "\"\"")
+                                .replace("%", "\"^%\"")
+                        + '"';
     }
 
     private static String quoted(String word) {

@@ -194,6 +194,9 @@ public final class Main {
 
     /** The error message for an invalid path. Without a locale, Java supports only ASCII file names. */
     private static String sentence(InvalidPathException e) {
-        return "'" + e.getInput() + "' is not a file name in this locale: set LC_ALL=C.UTF-8";
+        return "'" + e.getInput() + "' is not a file name"
+                + (e.getReason().contains("unmappable")
+                        ? " in this locale: set LC_ALL=C.UTF-8"
+                        : " on this system: " + e.getReason());
     }
 }

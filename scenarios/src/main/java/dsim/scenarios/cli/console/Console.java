@@ -5,9 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -36,12 +34,14 @@ public record Console(
     /** The indentation of continuation lines. */
     private static final int INDENT = 6;
 
-    /** The console of this process. Output is always UTF-8. */
+    /** The console of this process. */
     public static Console ofProcess() {
         return new Console(
-                new PrintWriter(new OutputStreamWriter(new StandardOutput(), StandardCharsets.UTF_8), false),
-                new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), true),
-                isTerminal(Path.of("/proc/self/fd/2")),
+                new PrintWriter(ConsoleWriter.of(new StandardOutput(), "stdout"), false),
+                new PrintWriter(ConsoleWriter.of(System.err, "stderr"), true),
+                Files.exists(Path.of("/proc/self/fd"))
+                        ? isTerminal(Path.of("/proc/self/fd/2"))
+                        : ConsoleWriter.hasConsole(),
                 Ticker.systemTicker(),
                 Path.of(""),
                 ImmutableMap.copyOf(System.getenv()),

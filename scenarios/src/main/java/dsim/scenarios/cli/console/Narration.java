@@ -114,7 +114,7 @@ public final class Narration implements TraceSink {
     private static void print(long nanos, String sentence, ImmutableList<String> details, PrintWriter out) {
         String margin = PlainText.rightAligned(RunReport.time(nanos), TIME) + "  ";
         for (String line : PlainText.wrapped(PlainText.escaped(sentence), PlainText.WIDTH - margin.length())) {
-            out.println(margin + line);
+            out.print(margin + line + "\n");
             margin = " ".repeat(margin.length());
         }
         PlainText below = new PlainText();

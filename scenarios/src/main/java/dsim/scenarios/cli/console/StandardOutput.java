@@ -30,12 +30,16 @@ final class StandardOutput extends OutputStream {
         try {
             file.write(bytes, from, count);
         } catch (IOException e) {
-            isClosed = isPipe()
-                    || String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("broken pipe");
+            isClosed = isPipe() || namesPipe(e);
             if (!isClosed) {
                 throw e;
             }
         }
+    }
+
+    /** Unix says "Broken pipe", Windows "The pipe is being closed" or "The pipe has been ended". */
+    static boolean namesPipe(IOException failure) {
+        return String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("pipe");
     }
 
     /** Whether standard output is a pipe, on Linux. The exception does not show it, since its message depends on the locale. */
