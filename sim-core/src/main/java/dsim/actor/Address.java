@@ -16,7 +16,7 @@ public final class Address implements Comparable<Address> {
     /** From here on, ports belong to the connections that a node has opened. */
     private static final int FIRST_EPHEMERAL_PORT = 49152;
 
-    private static final Pattern NODE = Pattern.compile("(?!localhost)[a-z0-9-]*[a-z][a-z0-9-]*");
+    private static final Pattern NODE = Pattern.compile("(?!localhost)[0-9-]*[a-z][a-z0-9-]*");
 
     private static final Pattern TEXT = Pattern.compile("(?:\\[([^\\[\\]]+)]|([^:\\[\\]]+)):([0-9]{1,5})");
 

@@ -1,6 +1,8 @@
 package dsim.algorithm;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
 import dsim.actor.Storage;
 import dsim.document.Document;
 import java.nio.file.Path;
@@ -135,6 +137,20 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.port.applyAsInt(config);
     }
 
+    /** The parameters that have another default in this command, with their values as they are written. */
+    public ImmutableMap<String, String> defaults() {
+        return parts.defaults.buildOrThrow();
+    }
+
+    /** The parameters in which a host name stands for all its addresses. */
+    public ImmutableMap<String, Function<C, ImmutableList<Address>>> addressLists() {
+        return parts.addressLists.buildOrThrow();
+    }
+
+    public boolean isIpv4Only() {
+        return parts.isIpv4Only;
+    }
+
     public Optional<Function<C, byte[]>> sampleRequest() {
         return parts.sampleRequest;
     }
@@ -172,6 +188,10 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         private final String summary;
         private final ImmutableList.Builder<Alias> aliases = ImmutableList.builder();
         private final ImmutableList.Builder<SectionFile> files = ImmutableList.builder();
+        private final ImmutableMap.Builder<String, String> defaults = ImmutableMap.builder();
+        private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
+                ImmutableMap.builder();
+        private boolean isIpv4Only;
         private Class<O> options;
         private BiFunction<O, ZonedDateTime, String> scenario;
         private ToIntFunction<C> port = config -> 0;
@@ -229,6 +249,24 @@ public final class LiveMode<C extends Record, M, O extends Record> {
          */
         public Builder<C, M, O> sampleRequest(Function<C, byte[]> bytes) {
             sampleRequest = Optional.of(bytes);
+            return this;
+        }
+
+        /** Gives a parameter of the main group another default in this command, which its help shows. */
+        public Builder<C, M, O> byDefault(String parameter, String value) {
+            defaults.put(parameter, value);
+            return this;
+        }
+
+        /** Replaces each host name in a list by all its addresses before the run, for names that stand for several peers. */
+        public Builder<C, M, O> everyAddress(String parameter, Function<C, ImmutableList<Address>> value) {
+            addressLists.put(parameter, value);
+            return this;
+        }
+
+        /** Refuses IPv6, for protocols that have four bytes for an address. */
+        public Builder<C, M, O> ipv4Only() {
+            isIpv4Only = true;
             return this;
         }
 

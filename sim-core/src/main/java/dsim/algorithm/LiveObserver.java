@@ -13,6 +13,11 @@ import java.util.Optional;
 @FunctionalInterface
 public interface LiveObserver extends ReportObserver {
 
+    /** A sentence that the user reads before the run. */
+    default Optional<String> note() {
+        return Optional.empty();
+    }
+
     /** Whether the run has reached its end. Asked after every event. */
     default boolean isDone() {
         return false;
@@ -34,6 +39,7 @@ public interface LiveObserver extends ReportObserver {
     /**
      * Why the run achieved nothing, if the remote endpoint was unreachable or refused: a sentence without a full stop, such as
      * {@code no GCD at 127.0.0.1:23600: connection refused}. A hint may follow it. The command then exits with code 4.
+     * The time of a run may be over at any moment, so a client has a failure until it has its result.
      */
     default Optional<String> failure() {
         return Optional.empty();

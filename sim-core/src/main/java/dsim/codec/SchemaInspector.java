@@ -174,7 +174,8 @@ final class SchemaInspector {
     private Schema inspectSealed(Class<?> type) {
         ImmutableList<Class<?>> permitted = permittedTypes(type)
                 .distinct()
-                .sorted(Comparator.comparing(Class::getSimpleName))
+                .sorted(Comparator.<Class<?>, Boolean>comparing(Appended.class::isAssignableFrom)
+                        .thenComparing(Class::getSimpleName))
                 .collect(ImmutableList.toImmutableList());
         for (int i = 1; i < permitted.size(); i++) {
             String name = permitted.get(i).getSimpleName();

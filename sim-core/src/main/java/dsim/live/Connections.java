@@ -26,6 +26,9 @@ final class Connections {
     private final Map<Integer, Connection> byNumber = new LinkedHashMap<>();
     private int count;
 
+    /** The last connection whose first answer was incomplete. */
+    private Optional<Connection> incomplete = Optional.empty();
+
     Connections(LiveNode node, StepLog log, Framing framing) {
         this.node = node;
         this.log = log;
@@ -130,10 +133,17 @@ final class Connections {
 
     private void keepRest(Connection connection, ByteBuffer rest) {
         connection.keep(rest);
+        if (!connection.isAccepted && !connection.hasReceived) {
+            incomplete = Optional.of(connection);
+        }
         if (connection.unreadSize() > node.transport.frameLimit()) {
             String frame = "a frame of more than " + node.transport.frameLimit() + " bytes";
             readInvalid(connection, frame, connection.unreadSize(), DropReason.OVERSIZE);
         }
+    }
+
+    Optional<Address> unreadPeer() {
+        return incomplete.filter(connection -> !connection.hasReceived).map(connection -> connection.peer);
     }
 
     private void readMalformed(Connection connection, MalformedMessageException malformed, ByteBuffer in) {

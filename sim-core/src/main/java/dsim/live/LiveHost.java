@@ -220,4 +220,11 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
             sockets.close();
         }
     }
+
+    /** After the run: a peer that has answered a node with bytes which never became a message, if one is known. */
+    public Optional<Address> unreadPeer() {
+        return nodes.values().stream()
+                .flatMap(node -> node.unreadPeer().stream())
+                .findFirst();
+    }
 }

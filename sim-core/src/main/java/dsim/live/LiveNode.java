@@ -147,6 +147,10 @@ final class LiveNode implements Context<Object, Object> {
         }
     }
 
+    Optional<Address> unreadPeer() {
+        return connections.unreadPeer();
+    }
+
     /** Connects to the peer's socket. */
     OutboundChannel connect(Connection connection) {
         return io.connect(this, connection);

@@ -56,6 +56,11 @@ final class Sockets implements IoDriver {
 
     private static final long GRACE_MILLIS = 500;
 
+    static {
+        // Netty names channels by a hardware address, and warns on a machine that has none
+        System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:01");
+    }
+
     private volatile long origin = System.nanoTime();
     private final MultiThreadIoEventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dsim-live", true), NioIoHandler.newFactory());

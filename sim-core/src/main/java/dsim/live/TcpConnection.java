@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * would reset the connection, and the data sent last could be lost.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the handlers of a channel receive its errors
+@ChannelHandler.Sharable // by the channels of its attempts to connect, one after the other
 final class TcpConnection extends ChannelInboundHandlerAdapter implements OutboundChannel {
 
     /** The longest idle one first. */
@@ -110,7 +112,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Outbou
 
     // ---- opening
 
-    /** Tries the addresses of a host one after the other. */
+    /** Tries the addresses of a host one after the other, each for its share of the time that is left. */
     private void connect(ImmutableList<InetSocketAddress> addresses) {
         if (addresses.isEmpty()) {
             end(DisconnectReason.UNRESOLVED);
@@ -119,7 +121,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Outbou
                     this,
                     node.address,
                     addresses.get(0),
-                    connectBy - sockets.nanos(),
+                    Math.max(0, connectBy - sockets.nanos()) / addresses.size(),
                     done -> connected(done, addresses));
         }
     }

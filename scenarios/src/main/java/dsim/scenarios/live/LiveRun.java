@@ -141,6 +141,11 @@ public final class LiveRun implements AutoCloseable {
         return result;
     }
 
+    /** See {@link LiveHost#unreadPeer}. */
+    public Optional<Address> unreadPeer() {
+        return host.unreadPeer();
+    }
+
     /** The result of a run, live or replayed. */
     static LiveResult judged(RunEvaluator evaluator, LiveSummary end) {
         Optional<Abort> failure = end.failures().stream().findFirst().map(LiveRun::abort);

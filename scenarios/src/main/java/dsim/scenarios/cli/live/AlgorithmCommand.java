@@ -39,6 +39,7 @@ import dsim.trace.TraceSink;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -59,6 +60,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
     private static final String PORT = "--port";
     private static final String SET = "--set";
     private static final String OFFLINE = "--offline";
+    private static final String DIALECT = "--dialect";
 
     private static final int FILE_MEBIBYTES = 256;
 
@@ -146,6 +148,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         }
         long seed = live.seed(console);
         ModeScenario scenario = usage(() -> scenario(given, further));
+        resolveNames(scenario, seed);
         ParseResult reading = read(scenario, seed);
         Group main = main(reading);
         C config = algorithm.config().cast(main.program().config());
@@ -164,7 +167,21 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         if (spec.commandLine().getParseResult().hasMatchedOption(trace)) {
             session.trace();
         }
+        Optional.ofNullable(spec.findOption(DIALECT))
+                .ifPresent(option -> session.dialects(DIALECT + " " + option.paramLabel()));
         return session.observer(observer).run(listening(plan, main, config, given), live.atMost());
+    }
+
+    private void resolveNames(ModeScenario scenario, long seed) {
+        mode.addressLists().forEach((parameter, value) -> {
+            C config =
+                    algorithm.config().cast(main(read(scenario, seed)).program().config());
+            List<String> peers = value.apply(config).stream()
+                    .flatMap(peer -> Endpoint.everyAddress(peer).stream())
+                    .map(peer -> "'" + peer.toString().replace("'", "''") + "'")
+                    .toList();
+            scenario.set("params." + parameter + "=" + peers);
+        });
     }
 
     private Optional<Storage<M>> storage(O further) {
@@ -273,6 +290,9 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             first = Address.of(
                     endpoints.stream().findFirst().map(Endpoint::ownHostTowards).orElse(Endpoint.LOOPBACK),
                     first.port());
+        }
+        if (mode.isIpv4Only() && first.host().indexOf(':') >= 0) {
+            throw new UsageException("the protocol of '" + mode.word() + "' has no room for IPv6 addresses: use IPv4");
         }
         if (algorithm.transport(config) instanceof RecordTransport) {
             Endpoint.requireIp(first); // its messages name their sender, and answers go there

@@ -49,6 +49,7 @@ final class LiveSession {
     private final ReportOptions files;
     private ImmutableList<Fact> overrides = ImmutableList.of();
     private Optional<String> note = Optional.empty();
+    private Optional<String> dialects = Optional.empty();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
 
@@ -87,6 +88,11 @@ final class LiveSession {
         return this;
     }
 
+    /** Names the option that selects a dialect, with its values. */
+    void dialects(String option) {
+        dialects = Optional.of(option);
+    }
+
     /** Prints every message. */
     void trace() {
         setup = setup.andThen(run -> run.listener(new MessageTrace(files.isJson() ? console.err() : console.out())));
@@ -112,6 +118,12 @@ final class LiveSession {
                 }
                 progress.show(observer);
             });
+            Misunderstandings misunderstandings =
+                    new Misunderstandings(run.addresses().keySet(), dialects, sentence -> {
+                        progress.clear();
+                        console.report(sentence);
+                    });
+            run.listener(misunderstandings);
             interruption.stops(run::stop);
             begin(plan, run, progress);
             Optional<SpaceTimeRecorder> diagram =
@@ -123,7 +135,10 @@ final class LiveSession {
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
-            int exitCode = print(with(recorder, report(result, wallMillis, diagram, interruption)));
+            Optional<String> failure = interruption.isWanted()
+                    ? Optional.empty()
+                    : observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
+            int exitCode = print(with(recorder, report(result, wallMillis, diagram, failure, interruption)));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());
@@ -152,12 +167,13 @@ final class LiveSession {
         Map<String, Address> listening = Maps.filterValues(run.addresses(), address -> address.port() != 0);
         if (files.isJson()) {
             listening.forEach((node, address) -> console.report(node + " at " + address));
+            observer.note().ifPresent(console::report);
             return;
         }
         PlainText text = new PlainText();
         text.line("LIVE " + plan.name() + ", seed " + run.scenario().seed());
         listening.forEach((node, address) -> text.line("  " + node + " at " + address));
-        text.paragraph("note", note.orElse(""));
+        text.paragraph("note", note.or(observer::note).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
         Narration narration = new Narration(run.scenario(), console.out()).before(progress::clear);
@@ -168,8 +184,12 @@ final class LiveSession {
     }
 
     private Document report(
-            LiveResult result, long wallMillis, Optional<SpaceTimeRecorder> diagram, Interruption interruption) {
-        Optional<String> failure = interruption.isWanted() ? Optional.empty() : observer.failure();
+            LiveResult result,
+            long wallMillis,
+            Optional<SpaceTimeRecorder> diagram,
+            Optional<String> failure,
+            Interruption interruption) {
+
         failure.ifPresent(console::report);
         return failure.isPresent()
                 ? runReport(result, wallMillis, diagram, failure)

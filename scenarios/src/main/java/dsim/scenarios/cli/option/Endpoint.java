@@ -1,12 +1,16 @@
 package dsim.scenarios.cli.option;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
 import dsim.scenarios.cli.console.UsageException;
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Addresses on the command line. */
 public final class Endpoint {
@@ -70,6 +74,20 @@ public final class Endpoint {
             return socket.getLocalAddress().getHostAddress();
         } catch (IOException | RuntimeException e) {
             throw new UsageException("no route to " + peer + ": " + e.getMessage());
+        }
+    }
+
+    /** The IP addresses of a name that has several; else the peer as it is given. */
+    public static ImmutableList<Address> everyAddress(Address peer) {
+        try {
+            InetAddress[] hosts = InetAddress.getAllByName(peer.host());
+            return hosts.length == 1
+                    ? ImmutableList.of(peer)
+                    : Stream.of(hosts)
+                            .map(host -> Address.of(InetAddresses.toAddrString(host), peer.port()))
+                            .collect(ImmutableList.toImmutableList());
+        } catch (UnknownHostException e) {
+            return ImmutableList.of(peer); // the run reports it
         }
     }
 }
