@@ -53,6 +53,8 @@
     <netty.version>4.2.20.Final</netty.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <bouncycastle.version>1.83</bouncycastle.version>
+    <nanojson.version>1.10</nanojson.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.1.8</jackson.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
@@ -141,6 +143,17 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.grack</groupId>
+        <artifactId>nanojson</artifactId>
+        <version>${nanojson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -254,6 +254,10 @@
                   <shadedPattern>dsim.shaded.org.bouncycastle.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>com.grack.</pattern>
+                  <shadedPattern>dsim.shaded.com.grack.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.jgrapht.</pattern>
                   <shadedPattern>dsim.shaded.org.jgrapht.</shadedPattern>
                 </relocation>

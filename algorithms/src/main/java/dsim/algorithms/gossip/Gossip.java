@@ -64,6 +64,7 @@ public final class Gossip implements AlgorithmProvider {
                 .with(GossipMetrics.ofNetworks())
                 .with(GossipMetrics.ofLinks())
                 .theory(GossipTheory::of)
+                .revision(2, "with misses: 1, a neighbour that answers before the next request is alive")
                 .narrator(GossipNarration.SENTENCES)
                 .build();
     }

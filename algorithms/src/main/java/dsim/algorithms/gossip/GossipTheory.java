@@ -187,7 +187,7 @@ record GossipTheory(
 
     private Optional<String> liveness(Duration every) {
         double period = seconds(every);
-        double answer = seconds(config.detection().answerWithin());
+        double answer = seconds(config.detection().countAfter());
         if (isLossless()) {
             return Optional.of(text(
                     "liveness costs 4E messages per %s s; a neighbour detects a crash after %s to %s s, uniformly"

@@ -76,7 +76,6 @@ public enum Dialect {
             LivenessRequest  {"type": "PING", "from_ip": "<ip>", "from_port": <port>}
             LivenessReply    {"type": "PONG", "from_ip": "<ip>", "from_port": <port>}
             Gossip           {"type": "GOSSIP", "content": "<content>", "hash": "<hash>", "origin_ip": "<ip>", "origin_port": <port>}
-            Gossip           {"type": "GOSSIP", "content": "<content>", "hash": "<hash>", "origin_ip": "<ip>", "origin_port": <port>, <rest>}
             DeadNode         {"type": "DEAD_REPORT", "dead_ip": "<ip>", "dead_port": <port>, "timestamp": <time>, "reporter": "<own-ip>:<own-port>"}
             Suspicion        {"type": "SUSPECT_REQUEST", "suspect_ip": "<ip>", "suspect_port": <port>, "requester_ip": "<own-ip>", "requester_port": <own-port>}
             Opinion          {"type": "SUSPECT_RESPONSE", "suspect_ip": "<ip>", "suspect_port": <port>, "alive": <alive>, "responder_ip": "<own-ip>", "responder_port": <own-port>}

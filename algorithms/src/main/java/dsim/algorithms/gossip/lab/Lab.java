@@ -13,11 +13,14 @@ public final class Lab {
     /** Programs that do not notice a closed connection are busy until it is reset. */
     private static final Duration LINGER = Duration.ofSeconds(5);
 
+    private static final String JSON_CORRECTION = "JSON is read and escaped as RFC 8259 says";
+
     private Lab() {}
 
     public static Algorithm<?, ?, ?> seed() {
         return Algorithm.named("gossip-lab-seed", LabSeed.Config.class, LabMessage.class, LabSeed::new)
                 .summary("a seed of the gossip assignment, for peers of published programs")
+                .revision(2, JSON_CORRECTION)
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .server()
@@ -33,6 +36,7 @@ public final class Lab {
     public static Algorithm<?, ?, ?> census() {
         return Algorithm.named("gossip-lab-census", Census.Config.class, LabMessage.class, Census::new)
                 .summary("asks the seeds of a gossip network for the degrees of its peers")
+                .revision(2, JSON_CORRECTION)
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, census: {run: gossip-lab-census}}")
                 .transport(config -> self -> new LabCodec(Dialect.DEGREES, self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
@@ -42,6 +46,8 @@ public final class Lab {
     public static Algorithm<?, ?, ?> peer() {
         return Algorithm.named("gossip-lab-peer", LabPeer.Config.class, LabMessage.class, LabPeer::new)
                 .summary("a peer of the gossip assignment, for networks of published programs")
+                .revision(2, JSON_CORRECTION)
+                .revision(3, "a neighbour that answers before the next request is alive")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))

@@ -1,5 +1,6 @@
 package dsim.algorithms.gossip.lab;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.lab.Dialect.Habit;
@@ -19,6 +20,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +42,9 @@ final class LabCodec implements Codec<LabMessage> {
             + "|Dead Node:|Liveness Re|New Connect|\\((?:PEER|SEED)\\)|INCREMENT:|\\{\\s*\"type\")");
 
     /** End marks of some programs. */
-    private static final Pattern SEPARATORS = Pattern.compile("[\\s~\\x00]*");
+    private static final CharMatcher SEPARATORS = CharMatcher.anyOf(" \t\n\013\f\r~\0");
+
+    private static final Pattern JSON_BEGINNING = Pattern.compile("\\{\\s*+(?:\"|\\z)");
 
     private final Address self;
     private Dialect dialect;
@@ -100,11 +104,32 @@ final class LabCodec implements Codec<LabMessage> {
     private Optional<Decoded<LabMessage>> decodeText(ByteBuffer in, boolean isComplete)
             throws MalformedMessageException {
         String text = text(in.slice());
-        Matcher separators = SEPARATORS.matcher(text);
-        int begin = separators.lookingAt() ? separators.end() : 0;
+        int begin = afterSeparators(text, 0);
         if (begin == text.length()) {
             return Optional.empty();
         }
+        boolean isJson =
+                JSON_BEGINNING.matcher(text).region(begin, text.length()).lookingAt();
+        OptionalInt jsonEnd = isJson ? JsonText.end(text, begin) : OptionalInt.empty();
+        if (jsonEnd.isPresent()) {
+            String json = text.substring(begin, jsonEnd.getAsInt());
+            skip(in, text, afterSeparators(text, jsonEnd.getAsInt()));
+            Optional<LabMessage> list = isListExpected ? readList(json) : Optional.empty();
+            return Optional.of(decoded(list.or(() -> read(json, "")).orElseGet(() -> unknown(json))));
+        }
+        return isJson && !isComplete ? Optional.empty() : decodePlain(in, text, begin, isComplete);
+    }
+
+    private static int afterSeparators(String text, int from) {
+        int next = SEPARATORS.negate().indexIn(text, from);
+        return next < 0 ? text.length() : next;
+    }
+
+    private static void skip(ByteBuffer in, String text, int characters) {
+        in.position(in.position() + text.substring(0, characters).getBytes(StandardCharsets.UTF_8).length);
+    }
+
+    private Optional<Decoded<LabMessage>> decodePlain(ByteBuffer in, String text, int begin, boolean isComplete) {
         if (isListExpected) {
             Optional<LabMessage> list = isComplete || isWhole(text) ? readList(text.strip()) : Optional.empty();
             if (list.isPresent() || !isComplete && text.length() > READ_BYTES) {
@@ -115,13 +140,13 @@ final class LabCodec implements Codec<LabMessage> {
         Matcher next = BEGINNING.matcher(text);
         int end = next.find(begin + 1) ? next.start() : text.length();
         String piece = text.substring(begin, end);
-        String message = piece.replaceFirst("[\\s~\\x00]+$", "");
+        String message = SEPARATORS.trimTrailingFrom(piece);
         boolean isJoined = end < text.length() && message.equals(piece) && !message.startsWith("{");
         Optional<LabMessage> known = read(message, isJoined ? "sends several messages without a separator" : "");
         if (known.isEmpty() && !isComplete && end == text.length() && end <= READ_BYTES) {
             return Optional.empty();
         }
-        in.position(in.position() + text.substring(0, end).getBytes(StandardCharsets.UTF_8).length);
+        skip(in, text, end);
         return Optional.of(decoded(known.orElseGet(() -> unknown(message))));
     }
 

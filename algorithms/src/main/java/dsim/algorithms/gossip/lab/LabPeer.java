@@ -425,11 +425,14 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     private void checkLiveness() {
         String time = time();
         neighbours.forEach((peer, neighbour) -> {
+            if (neighbour.isAwaited) {
+                outbox.finish(peer);
+            }
             neighbour.isAwaited = true;
             neighbour.isUnreachable = false;
             outbox.send(peer, new LivenessRequest(new Form(neighbour.dialect, ""), time, context.self()));
         });
-        context.setTimer(Timer.LIVENESS_TIMEOUT, config.detection().answerWithin());
+        context.setTimer(Timer.LIVENESS_TIMEOUT, config.detection().countAfter());
         config.detection().livenessEvery().ifPresent(every -> context.setTimer(Timer.LIVENESS_CHECK, every));
     }
 
@@ -461,7 +464,9 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         for (Map.Entry<Address, Neighbour> entry : ImmutableList.copyOf(neighbours.entrySet())) {
             Neighbour neighbour = entry.getValue();
             if (neighbour.isAwaited) {
-                outbox.finish(entry.getKey());
+                if (!neighbour.hasAnswered) { // the connection of others stays open for a late answer
+                    outbox.finish(entry.getKey());
+                }
                 if (neighbour.isUnreachable || neighbour.hasAnswered) {
                     neighbour.misses++;
                 } else {
@@ -478,6 +483,7 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     }
 
     private void declareDead(Address peer) {
+        outbox.finish(peer);
         neighbours.remove(peer);
         context.emit(new GossipObservation.DeclaredDead(new PeerId(peer, 0)));
         seeds.forEach(seed -> outbox.send(seed, new DeadNode(form, peer, time(), context.self())));

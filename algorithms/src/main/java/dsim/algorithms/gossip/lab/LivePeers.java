@@ -10,6 +10,7 @@ import java.util.Optional;
 final class LivePeers implements LiveObserver {
 
     private boolean hasJoined;
+    private String cause = "";
 
     record Options(
             @Param(value = "number of peers", byDefault = "1", min = "1", max = "1000")
@@ -25,10 +26,13 @@ final class LivePeers implements LiveObserver {
     @Override
     public void on(TraceEvent event) {
         hasJoined |= event.subject() instanceof Joined;
+        if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Unknown) {
+            cause = " with a list. " + event.peer().host() + " answers in another dialect: try another --dialect";
+        }
     }
 
     @Override
     public Optional<String> failure() {
-        return hasJoined ? Optional.empty() : Optional.of("too few seeds answered");
+        return hasJoined ? Optional.empty() : Optional.of("too few seeds answered" + cause);
     }
 }

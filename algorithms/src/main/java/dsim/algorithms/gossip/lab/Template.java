@@ -2,6 +2,7 @@ package dsim.algorithms.gossip.lab;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.grack.nanojson.JsonArray;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,14 +15,13 @@ final class Template {
 
     /** What a field can contain; other fields contain anything except a colon, a comma and a quotation mark. */
     private static final ImmutableMap<String, String> CONTENT = ImmutableMap.<String, String>builder()
-            .put("ip", "[\\w.-]*")
-            .put("own-ip", "[\\w.-]*")
+            .put("ip", "[\\w.-]{0,255}+")
+            .put("own-ip", "[\\w.-]{0,255}+")
             .put("port", "\\d{1,5}")
             .put("own-port", "\\d{1,5}")
             .put("time", "\\[?\\d{4}[^:,\"]*")
             .put("number", "\\d{1,9}")
             .put("degree", "\\d{1,9}")
-            .put("content", "(?:[^\"\\\\]|\\\\.)*")
             .put("peers", "(?s:.*)")
             .put("rest", "(?s:.*)")
             .buildOrThrow();
@@ -31,10 +31,12 @@ final class Template {
     private final String text;
     private final ImmutableList<String> fields;
     private final Pattern pattern;
+    private final Optional<JsonPattern> json;
 
-    /** A template. JSON is read with any white space between its tokens. */
     Template(String text) {
         this.text = text;
+        this.json =
+                text.startsWith("{") || text.startsWith("[\"") ? Optional.of(new JsonPattern(text)) : Optional.empty();
         ImmutableList.Builder<String> names = ImmutableList.builder();
         StringBuilder regex = new StringBuilder();
         Matcher field = FIELD.matcher(text);
@@ -51,11 +53,12 @@ final class Template {
         this.pattern = Pattern.compile(regex + literal(text.substring(from)));
     }
 
-    private String literal(String part) {
-        String quoted = part.isEmpty() ? "" : Pattern.quote(part);
-        return text.startsWith("{") || text.startsWith("[\"")
-                ? quoted.replaceAll("([:,]) ", "$1\\\\E\\\\s*\\\\Q")
-                : quoted;
+    private static String literal(String part) {
+        return part.isEmpty() ? "" : Pattern.quote(part);
+    }
+
+    boolean isJson() {
+        return json.isPresent();
     }
 
     /** Whether the programs lack this message. */
@@ -75,12 +78,26 @@ final class Template {
 
     /** The values in a text of this form; empty if it has another one. */
     Optional<ImmutableMap<String, String>> read(String whole) {
+        return read(whole, isJson() ? JsonText.parse(whole) : Optional.empty());
+    }
+
+    /** As {@link #read(String)}, for a text that {@link JsonText#parse} has seen. */
+    Optional<ImmutableMap<String, String>> read(String whole, Optional<Object> parsed) {
+        if (json.isPresent()) {
+            return parsed.flatMap(json.get()::read);
+        }
         Matcher matcher = pattern.matcher(whole);
         return matcher.matches() ? Optional.of(values(matcher)) : Optional.empty();
     }
 
     /** The values of all places in a text that have this form. */
     ImmutableList<ImmutableMap<String, String>> readAll(String whole) {
+        if (json.isPresent()) {
+            return JsonText.parse(whole).stream()
+                    .flatMap(items -> ((JsonArray) items).stream())
+                    .flatMap(item -> json.get().read(item).stream())
+                    .collect(ImmutableList.toImmutableList());
+        }
         return pattern.matcher(whole).results().map(this::values).collect(ImmutableList.toImmutableList());
     }
 

@@ -97,7 +97,7 @@ final class TextTable {
         values.put("own-ip", message.sender().host());
         values.put("own-port", Integer.toString(message.sender().port()));
         values.put("time", message.time());
-        values.put("request", message.request());
+        values.put("request", JsonText.escape(message.request()));
         values.put("degree", "0");
         if (message instanceof PeerList list) {
             values.put("peers", list.peers().stream().map(this::entry).collect(Collectors.joining(separator())));
@@ -139,7 +139,7 @@ final class TextTable {
             ImmutableList<PeerEntry> peers = entry.readAll(values.getOrDefault("peers", "")).stream()
                     .map(found -> new PeerEntry(address(found, ""), number(found, "degree")))
                     .collect(ImmutableList.toImmutableList());
-            return peers.isEmpty() && !text.startsWith("{")
+            return peers.isEmpty() && !first(LIST).isJson() && !text.equals("{}")
                     ? Optional.empty()
                     : Optional.of(new PeerList(form, peers, entry.has("degree")));
         });
@@ -147,9 +147,10 @@ final class TextTable {
 
     /** The message with a text; empty if this dialect has none. */
     Optional<LabMessage> read(Form form, String text) {
+        Optional<Object> json = JsonText.parse(text);
         for (Map.Entry<String, List<Template>> row : rows.entrySet()) {
             for (Template template : row.getValue()) {
-                Optional<ImmutableMap<String, String>> values = template.read(text);
+                Optional<ImmutableMap<String, String>> values = template.read(text, json);
                 if (values.isPresent() && !row.getKey().equals(LIST)) {
                     return Optional.of(message(row.getKey(), form, values.get(), text));
                 }
@@ -171,14 +172,7 @@ final class TextTable {
             case "LinkCounted" -> new LabMessage.LinkCounted(form, number(values, "number"));
             case "Connect" -> new LabMessage.Connect(form, peer);
             case "Accept" -> new LabMessage.Accept(form);
-            case GOSSIP ->
-                new Gossip(
-                        form,
-                        Optional.ofNullable(values.get("content"))
-                                .map(JsonText::unescape)
-                                .orElse(text),
-                        peer,
-                        number(values, "number"));
+            case GOSSIP -> new Gossip(form, values.getOrDefault("content", text), peer, number(values, "number"));
             case "LivenessRequest" -> new LabMessage.LivenessRequest(form, time, peer);
             case "LivenessReply" -> new LabMessage.LivenessReply(form, time, values.getOrDefault("asker", ""), peer);
             case "DeadNode" -> new LabMessage.DeadNode(form, peer, time, sender);

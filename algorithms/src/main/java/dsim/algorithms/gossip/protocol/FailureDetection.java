@@ -1,12 +1,16 @@
 package dsim.algorithms.gossip.protocol;
 
+import com.google.common.collect.Comparators;
 import dsim.algorithm.Param;
 import java.time.Duration;
 import java.util.Optional;
 
 /** How a peer finds out that a neighbour is dead. */
 public record FailureDetection(
-        @Param(value = "maximum round trip; a later answer counts as a miss", byDefault = "2s", min = "1ns")
+        @Param(
+                value = "wait for a seed, a link, or the last of several missed liveness requests",
+                byDefault = "2s",
+                min = "1ns")
         Duration answerWithin,
 
         @Param(
@@ -30,5 +34,16 @@ public record FailureDetection(
                         "liveness-every (" + every + ") must be longer than answer-within (" + answerWithin + ")");
             }
         });
+    }
+
+    /**
+     * When unanswered liveness requests are counted. A later answer still clears the count; but if one miss is fatal, that would be
+     * too late, so the count waits until just before the next request.
+     */
+    public Duration countAfter() {
+        return livenessEvery
+                .filter(every -> misses == 1)
+                .map(every -> Comparators.max(answerWithin, every.minusNanos(1000)))
+                .orElse(answerWithin);
     }
 }

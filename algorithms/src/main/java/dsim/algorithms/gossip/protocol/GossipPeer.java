@@ -425,7 +425,7 @@ public final class GossipPeer implements Actor<GossipMessage, GossipPeer.Timer> 
         for (int position = 0; position < neighbours.size(); position++) {
             context.send(neighbours.address(position), request);
         }
-        context.setTimer(Timer.LIVENESS_TIMEOUT, config.detection().answerWithin());
+        context.setTimer(Timer.LIVENESS_TIMEOUT, config.detection().countAfter());
         config.detection().livenessEvery().ifPresent(every -> context.setTimer(Timer.LIVENESS_CHECK, every));
     }
 

@@ -174,4 +174,19 @@ class LabPeerTest {
         assertEquals(ImmutableList.of(new Sent(FRIEND, new LivenessRequest(FORM, "13.000000", SELF))), before);
         assertEquals(ImmutableList.of(new Sent(FRIEND, gossip)), context.take(Sent.class));
     }
+
+    @Test
+    void keepsTheConnectionOfALateNeighbourUntilTheNextRequest() {
+        join();
+        checkLiveness();
+        peer.onMessage(FRIEND, new LabMessage.LivenessReply(FORM, "0", "", FRIEND));
+        checkLiveness();
+        context.take();
+
+        endOfLivenessCheck();
+        assertEquals(ImmutableList.of(), context.take());
+
+        checkLiveness();
+        assertEquals(ImmutableSet.of(FRIEND), receivers(LabMessage.LivenessRequest.class));
+    }
 }
