@@ -20,6 +20,7 @@ import dsim.algorithms.torrent.metrics.NoPieceLost;
 import dsim.algorithms.torrent.metrics.SwarmTheory;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
+import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
 import dsim.algorithms.torrent.server.FileTransfer;
 import dsim.algorithms.torrent.study.DistributionStudy;
 import dsim.algorithms.torrent.swarm.SwarmConfig;
@@ -27,6 +28,8 @@ import dsim.algorithms.torrent.swarm.SwarmPeer;
 import dsim.algorithms.torrent.swarm.Tracker;
 import dsim.algorithms.torrent.swarm.TrackerConfig;
 import dsim.algorithms.torrent.wire.TorrentTransport;
+import dsim.trace.TraceEvent;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -58,8 +61,19 @@ public final class BitTorrent implements AlgorithmProvider {
                 .summary("BitTorrent tracker: gives peers the addresses of others")
                 .transport(any -> TRANSPORT)
                 .server()
-                .serve("tracker", "runs a BitTorrent tracker", mode -> mode.port(config -> 6969))
+                .narrator(() -> BitTorrent::refusal)
+                // libtorrent announces every 5 minutes, whatever interval it is given
+                .serve(
+                        "tracker",
+                        "runs a BitTorrent tracker",
+                        mode -> mode.port(config -> 6969).byDefault("keep-for", "15min"))
                 .build();
+    }
+
+    private static Optional<String> refusal(TraceEvent event) {
+        return event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof AnnounceFailure failure
+                ? Optional.of(event.node().host() + " refuses " + event.peer().host() + ": " + failure.reason())
+                : Optional.empty();
     }
 
     private static Algorithm<?, ?, ?> peer() {

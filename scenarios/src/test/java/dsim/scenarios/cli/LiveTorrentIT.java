@@ -110,9 +110,9 @@ class LiveTorrentIT {
         return line.replaceFirst(".* at ", "");
     }
 
-    private Shell.Said fetch(String into, String host, String... more) {
-        List<String> args = new ArrayList<>(
-                List.of("live", "torrent-fetch", "x.torrent", "--out", into, "--listen", host + ":0", "--for", "30s"));
+    private Shell.Said fetch(String into, String... more) {
+        List<String> args =
+                new ArrayList<>(List.of("live", "torrent-fetch", "x.torrent", "--out", into, "--for", "30s"));
         args.addAll(List.of(more));
         return run(args.toArray(String[]::new));
     }
@@ -129,11 +129,11 @@ class LiveTorrentIT {
 
     @Test
     void resumesAndRecordsADownload() throws IOException {
-        start("live", "torrent-seed", "x.torrent", "--dir", "source", "--listen", "127.0.0.2:0");
+        start("live", "torrent-seed", "x.torrent", "--dir", "source");
         Files.createDirectories(directory.resolve("target/data"));
         Files.write(directory.resolve("target/data/a"), Arrays.copyOf(CONTENT, 10 * PIECE + 5));
 
-        Shell.Said fetched = fetch("target", "127.0.0.3", "--record", "x.rec");
+        Shell.Said fetched = fetch("target", "--record", "x.rec");
 
         assertEquals(ExitCode.OK, fetched.exitCode(), fetched.err());
         assertFetched("target");
@@ -148,18 +148,21 @@ class LiveTorrentIT {
     @Test
     void exchangesFilesWithAria2() throws IOException, InterruptedException {
         assumeTrue(isInstalled("aria2c"), "aria2 is not installed");
-        start("live", "torrent-seed", "x.torrent", "--dir", "source", "--listen", "127.0.0.2:0");
+        start("live", "torrent-seed", "x.torrent", "--dir", "source");
 
-        assertEquals(0, aria2("127.0.0.4", "--seed-time=0", "-d", "other").waitFor());
+        assertEquals(
+                0,
+                aria2(Loopback.assumed("127.0.0.4"), "--seed-time=0", "-d", "other")
+                        .waitFor());
         assertFetched("other");
     }
 
     @Test
     void downloadsFromAria2() throws IOException, InterruptedException {
         assumeTrue(isInstalled("aria2c"), "aria2 is not installed");
-        aria2("127.0.0.4", "--seed-ratio=0", "--check-integrity=true", "-d", "source");
+        aria2(Loopback.assumed("127.0.0.4"), "--seed-ratio=0", "--check-integrity=true", "-d", "source");
 
-        Shell.Said fetched = fetch("target", "127.0.0.3");
+        Shell.Said fetched = fetch("target");
 
         assertEquals(ExitCode.OK, fetched.exitCode(), fetched.err());
         assertFetched("target");
@@ -205,19 +208,19 @@ class LiveTorrentIT {
     void bansAPeerThatSendsWrongData() throws IOException {
         byte[] infoHash = infoHash();
         CountDownLatch lied = new CountDownLatch(1);
-        try (ServerSocket liar = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.9"))) {
+        try (ServerSocket liar = new ServerSocket(0, 50, InetAddress.getByName(Loopback.assumed("127.0.0.9")))) {
             announce(infoHash, liar);
             background.execute(() -> lie(liar, infoHash, lied));
             background.execute(() -> {
                 try {
                     lied.await();
-                    start("live", "torrent-seed", "x.torrent", "--dir", "source", "--listen", "127.0.0.2:0");
+                    start("live", "torrent-seed", "x.torrent", "--dir", "source");
                 } catch (IOException | InterruptedException e) {
                     throw new AssertionError(e);
                 }
             });
 
-            Shell.Said fetched = fetch("target", "127.0.0.3");
+            Shell.Said fetched = fetch("target");
 
             assertEquals(ExitCode.OK, fetched.exitCode(), fetched.err());
             assertFetched("target");
@@ -283,5 +286,33 @@ class LiveTorrentIT {
                 // this side is closed, or banned
             }
         }
+    }
+
+    @Test
+    void takesATrackerForATorrentWithoutAUsableOne() throws IOException {
+        start("live", "torrent-seed", "x.torrent", "--dir", "source");
+        Path file = directory.resolve("x.torrent");
+        String torrent = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(
+                file,
+                "d8:announce17:udp://127.0.0.1:1" + torrent.substring(torrent.indexOf("4:info"), torrent.length() - 1)
+                        + "8:url-list1:xe",
+                StandardCharsets.ISO_8859_1);
+
+        fetch("target").assertSays(ExitCode.USAGE, "--tracker", "Not supported, and left out: web seeds, UDP trackers");
+        fetch("target", "--tracker", tracker).assertSays(ExitCode.OK);
+        fetch("other", "--tracker", "http://" + tracker + "/a").assertSays(ExitCode.OK);
+
+        assertFetched("target");
+    }
+
+    @Test
+    void namesWhatIsNotSupportedAndItsDefaults() throws IOException {
+        Files.writeString(directory.resolve("x.torrent"), "d4:infod9:file treede12:meta versioni2e4:name1:aee");
+
+        fetch("target").assertSays(ExitCode.USAGE, "version 2 (BEP 52) are not supported");
+        run("live", "torrent-fetch", "magnet:?xt=urn:btih:00", "--out", "target")
+                .assertSays(ExitCode.USAGE, "magnet links");
+        run("live", "torrent-fetch", "--help").assertSays(ExitCode.OK, "peer (default: 128)", "stays (default: 0s)");
     }
 }

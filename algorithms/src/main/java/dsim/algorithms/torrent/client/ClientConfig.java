@@ -1,7 +1,10 @@
 package dsim.algorithms.torrent.client;
 
+import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Param;
+import dsim.algorithms.torrent.protocol.TrackerTier;
 import dsim.algorithms.torrent.swarm.PeerConfig;
+import java.util.Optional;
 
 /** A peer that exchanges the content of a torrent file. */
 record ClientConfig(
@@ -10,4 +13,14 @@ record ClientConfig(
                 byDefault = "0fcecd584398809e723082fc7f2bdece189570f3 20 16384 http://127.0.0.1:6969/announce")
         TorrentSource torrent,
 
-        PeerConfig peer) {}
+        @Param(value = "all trackers in tiers, each with blanks between its URLs", absent = "none", hidden = true)
+        Optional<ImmutableList<TrackerTier>> trackers,
+
+        PeerConfig peer) {
+
+    /** The tiers, unless the peer is given another tracker than that of its torrent. */
+    ImmutableList<TrackerTier> tiers() {
+        return trackers.filter(all -> peer.tracker().equals(torrent.tracker().address()))
+                .orElse(ImmutableList.of());
+    }
+}

@@ -1,6 +1,7 @@
 package dsim.algorithms.torrent.client;
 
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.LiveMode;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.swarm.SwarmPeer;
@@ -22,7 +23,10 @@ public final class TorrentClient {
                         ClientConfig.class,
                         TorrentMessage.class,
                         (group, context) -> new SwarmPeer(
-                                group.config().peer(), group.config().torrent().torrent(), context))
+                                group.config().peer(),
+                                group.config().torrent().torrent(),
+                                group.config().tiers(),
+                                context))
                 .summary("BitTorrent peer that exchanges files on disk with other clients")
                 .example("nodes: {tracker: {run: torrent-tracker}, p: {run: torrent-client, count: 2}}")
                 .storage(config -> new MemoryStorage(config.torrent().torrent(), false))
@@ -32,19 +36,30 @@ public final class TorrentClient {
                 .live(
                         "torrent-fetch",
                         "downloads the files of a torrent from BitTorrent clients",
-                        mode -> mode.options(TorrentOptions.Fetch.class)
+                        mode -> amongClients(mode)
+                                .options(TorrentOptions.Fetch.class)
+                                .byDefault("stay", "0s")
                                 .scenario(TorrentOptions.Fetch::scenario)
                                 .storage(TorrentOptions.Fetch::storage)
-                                .observer(request ->
-                                        new TransferReport(request.config().torrent())))
+                                .observer(request -> new TransferReport(
+                                        request.config().torrent(),
+                                        request.options().trackers().note())))
                 .live(
                         "torrent-seed",
                         "uploads the files of a torrent to BitTorrent clients",
-                        mode -> mode.options(TorrentOptions.Seed.class)
+                        mode -> amongClients(mode)
+                                .options(TorrentOptions.Seed.class)
                                 .scenario(TorrentOptions.Seed::scenario)
                                 .storage(TorrentOptions.Seed::storage)
-                                .observer(request ->
-                                        new TransferReport(request.config().torrent())))
+                                .observer(request -> new TransferReport(
+                                        request.config().torrent(),
+                                        request.options().trackers().note())))
                 .build();
+    }
+
+    /** Some clients serve their requests only twice a second, and some hang up at a second bitfield. */
+    private static <O extends Record> LiveMode.Builder<ClientConfig, TorrentMessage, O> amongClients(
+            LiveMode.Builder<ClientConfig, TorrentMessage, O> mode) {
+        return mode.byDefault("pipeline", "128").byDefault("have-to", "all");
     }
 }

@@ -8,7 +8,6 @@ import dsim.algorithms.torrent.metainfo.Metainfo;
 import dsim.algorithms.torrent.protocol.StorageMessage.Open;
 import dsim.algorithms.torrent.protocol.StorageMessage.Opened;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
-import dsim.algorithms.torrent.wire.TrackerUrl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,10 +23,17 @@ final class TorrentOptions {
             ByteString torrent,
 
             @Param(value = "folder for the files", label = "DIR")
-            String out) {
+            String out,
+
+            @Param(value = "the tracker (default: those of the torrent)", label = "HOST:PORT|URL")
+            Optional<String> tracker) {
+
+        Trackers trackers() {
+            return Trackers.of(Metainfo.parse(torrent), tracker);
+        }
 
         String scenario() {
-            return TorrentOptions.scenario(Metainfo.parse(torrent), ", stay: 0s");
+            return TorrentOptions.scenario(Metainfo.parse(torrent), trackers());
         }
 
         Storage<TorrentMessage> storage(Path directory) {
@@ -45,10 +51,17 @@ final class TorrentOptions {
             ByteString torrent,
 
             @Param(value = "folder that contains the files", label = "DIR")
-            String dir) {
+            String dir,
+
+            @Param(value = "the tracker (default: those of the torrent)", label = "HOST:PORT|URL")
+            Optional<String> tracker) {
+
+        Trackers trackers() {
+            return Trackers.of(Metainfo.parse(torrent), tracker);
+        }
 
         String scenario() {
-            return TorrentOptions.scenario(Metainfo.parse(torrent), "");
+            return TorrentOptions.scenario(Metainfo.parse(torrent), trackers());
         }
 
         Storage<TorrentMessage> storage(Path directory) {
@@ -71,20 +84,14 @@ final class TorrentOptions {
 
     private TorrentOptions() {}
 
-    private static String scenario(Metainfo metainfo, String more) {
-        TorrentSource source = new TorrentSource(metainfo.torrent(), tracker(metainfo));
-        return "nodes: {peer: {run: torrent-client, params: {torrent: '" + source + "', tracker: '"
-                + source.tracker().address() + "', pipeline: 128" + more + "}}}";
+    private static String scenario(Metainfo metainfo, Trackers trackers) {
+        return "nodes: {peer: {run: torrent-client, params: {torrent: "
+                + quoted(new TorrentSource(metainfo.torrent(), trackers.first())) + ", tracker: "
+                + quoted(trackers.first().address()) + ", trackers: "
+                + trackers.tiers().stream().map(TorrentOptions::quoted).toList() + "}}}";
     }
 
-    private static TrackerUrl tracker(Metainfo metainfo) {
-        Optional<TrackerUrl> found = Optional.empty();
-        for (String url : metainfo.trackers()) {
-            if (found.isEmpty() && url.startsWith("http://")) {
-                found = Optional.of(TrackerUrl.parse(url));
-            }
-        }
-        return found.orElseThrow(() -> new IllegalArgumentException(
-                "the torrent has no tracker with an http:// address, but " + metainfo.trackers()));
+    private static String quoted(Object value) {
+        return "'" + value.toString().replace("'", "''") + "'";
     }
 }

@@ -3,7 +3,7 @@ package dsim.algorithms.torrent.client;
 import com.google.common.base.Splitter;
 import dsim.actor.ByteString;
 import dsim.algorithms.torrent.protocol.Torrent;
-import dsim.algorithms.torrent.wire.TrackerUrl;
+import dsim.algorithms.torrent.protocol.TrackerUrl;
 import java.util.List;
 
 /**

@@ -1,11 +1,15 @@
 package dsim.algorithms.torrent.client;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.DisconnectReason;
 import dsim.algorithm.LiveObserver;
+import dsim.algorithms.torrent.protocol.PeerMessage;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.Torrent;
+import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
+import dsim.algorithms.torrent.protocol.TrackerUrl;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
@@ -28,10 +32,11 @@ final class TransferReport implements LiveObserver {
 
     private static final double MEGA = 1e6;
     private static final double NANOS = 1e9;
+    private static final String SILENT = "has not answered";
 
     private record Sample(long atNanos, long bytes) {}
 
-    private final TorrentSource source;
+    private final Optional<String> note;
     private final Torrent torrent;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private long joinedAt;
@@ -44,10 +49,16 @@ final class TransferReport implements LiveObserver {
     private long sent;
     private long dropped;
     private boolean hasLeft;
-    private Optional<String> trackerProblem = Optional.of("has not answered");
+    private boolean hasMetAnybody;
 
-    TransferReport(TorrentSource source) {
-        this.source = source;
+    /** The tracker that was asked last. */
+    private TrackerUrl tracker;
+
+    private Optional<String> trackerProblem = Optional.of(SILENT);
+
+    TransferReport(TorrentSource source, Optional<String> note) {
+        this.note = note;
+        this.tracker = source.tracker();
         this.torrent = source.torrent();
     }
 
@@ -58,19 +69,32 @@ final class TransferReport implements LiveObserver {
         switch (event.kind()) {
             case SEND -> {
                 sent += bytes(subject);
+                if (subject instanceof TrackerMessage.AnnounceAt at && !at.url().equals(tracker)) {
+                    tracker = at.url();
+                    trackerProblem = Optional.of(SILENT);
+                }
                 if (subject instanceof Piece && isComplete()) {
                     samples.add(new Sample(lastAt, bytes(subject)));
                 }
             }
             case DELIVER -> {
                 received += bytes(subject);
+                hasMetAnybody |= subject instanceof Peers || subject instanceof PeerMessage;
                 if (subject instanceof Peers) {
                     trackerProblem = Optional.empty();
                 } else if (subject instanceof AnnounceFailure failure) {
                     trackerProblem = Optional.of("refuses: " + failure.reason());
+                } else if (subject instanceof TrackerMessage.Redirect) {
+                    trackerProblem = Optional.of("redirects too often, or to no http:// address");
                 }
             }
             case DROP -> dropped++;
+            case DISCONNECT -> {
+                if (subject == DisconnectReason.MALFORMED
+                        && event.peer().host().equals(tracker.address().toString())) {
+                    trackerProblem = Optional.of("sends an invalid answer");
+                }
+            }
             case OBSERVATION -> observe(subject);
             default -> {}
         }
@@ -128,14 +152,23 @@ final class TransferReport implements LiveObserver {
     }
 
     @Override
+    public Optional<String> note() {
+        return note;
+    }
+
+    @Override
     public Optional<String> failure() {
-        return isComplete()
-                ? Optional.empty()
-                : Optional.of(
-                        "the download is incomplete: " + (stored + fetched) + " of " + torrent.pieces() + " pieces"
-                                + trackerProblem
-                                        .map(why -> ". The tracker " + source.tracker() + " " + why)
-                                        .orElse(""));
+        if (hasLeft || isComplete() && hasMetAnybody) {
+            return Optional.empty();
+        }
+        String what = isComplete()
+                ? "the peer has joined no swarm"
+                : "the download is incomplete: " + (stored + fetched) + " of " + torrent.pieces() + " pieces";
+        return Optional.of(what
+                + trackerProblem
+                        .map(why -> ". The tracker " + tracker + " " + why)
+                        .orElse("")
+                + note.map(". "::concat).orElse(""));
     }
 
     @Override

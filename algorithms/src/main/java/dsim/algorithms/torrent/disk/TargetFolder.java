@@ -11,9 +11,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.text.Normalizer;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Opens the files of a torrent below a folder, and keeps the most recently used ones open. */
 final class TargetFolder {
@@ -25,11 +29,18 @@ final class TargetFolder {
     private static final ImmutableSet<OpenOption> WRITING = ImmutableSet.of(
             StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE, LinkOption.NOFOLLOW_LINKS);
 
+    /** Names that Windows takes for a drive, a stream, a device, or another name. */
+    private static final Pattern SPECIAL_ON_WINDOWS =
+            Pattern.compile("(?i):|[. ]$|^(?:con|conin\\$|conout\\$|prn|aux|nul|(?:com|lpt)[0-9¹²³]) *(?:\\.|$)");
+
     private final Path root;
     private final boolean isWritable;
 
     /** The least recently used first. */
     private final Map<FileEntry, FileChannel> open = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The files that were opened, by their paths without regard to case and composition. */
+    private final Map<String, FileEntry> byFoldedPath = new HashMap<>();
 
     /**
      * A folder.
@@ -46,7 +57,7 @@ final class TargetFolder {
      * An open file.
      *
      * @throws NoSuchFileException if it is missing and the folder is not writable
-     * @throws IOException also if a symbolic link is on its path
+     * @throws IOException also if a symbolic link is on its path, or this system cannot give the file its name
      */
     FileChannel file(FileEntry entry) throws IOException {
         FileChannel known = open.get(entry);
@@ -60,6 +71,7 @@ final class TargetFolder {
         }
         FileChannel channel = FileChannel.open(path(entry), isWritable ? WRITING : READING);
         open.put(entry, channel);
+        requireOwnFile(entry);
         if (isWritable && channel.size() > entry.length()) {
             channel.truncate(entry.length());
         }
@@ -70,7 +82,7 @@ final class TargetFolder {
     private Path path(FileEntry entry) throws IOException {
         Path path = root;
         for (String folder : entry.path().subList(0, entry.path().size() - 1)) {
-            path = path.resolve(folder);
+            path = child(path, folder);
             if (isWritable && Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createDirectory(path);
             }
@@ -78,6 +90,25 @@ final class TargetFolder {
                 throw new FileSystemException(path.toString(), null, "not a folder");
             }
         }
-        return path.resolve(entry.path().get(entry.path().size() - 1));
+        return child(path, entry.path().get(entry.path().size() - 1));
+    }
+
+    private static Path child(Path folder, String name) throws FileSystemException {
+        boolean isSpecial = folder.getFileSystem().getSeparator().equals("\\")
+                && SPECIAL_ON_WINDOWS.matcher(name).find();
+        if (isSpecial || !folder.equals(folder.resolve(name).normalize().getParent())) {
+            throw new FileSystemException(name, null, "not a file name on this system");
+        }
+        return folder.resolve(name);
+    }
+
+    /** On Windows and macOS, paths that differ can be one file. */
+    private void requireOwnFile(FileEntry entry) throws IOException {
+        String folded =
+                Normalizer.normalize(entry.toString(), Normalizer.Form.NFD).toUpperCase(Locale.ROOT);
+        FileEntry other = byFoldedPath.putIfAbsent(folded, entry);
+        if (isWritable && other != null && !other.equals(entry) && Files.isSameFile(path(other), path(entry))) {
+            throw new FileSystemException(entry.toString(), null, "the same file as " + other + " on this system");
+        }
     }
 }

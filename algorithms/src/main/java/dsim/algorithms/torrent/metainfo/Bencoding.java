@@ -9,6 +9,8 @@ import dsim.codec.MalformedMessageException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The encoding of BEP 3. An integer is a {@code Long}, a byte string a {@link ByteString}, a list an {@code ImmutableList}, and a
@@ -22,8 +24,10 @@ public final class Bencoding {
     private static final int DIGITS_MAX = 20;
 
     private final ByteSource in;
+    private final boolean isStrict;
 
-    private Bencoding(ByteSource in) {
+    private Bencoding(ByteSource in, boolean isStrict) {
+        this.isStrict = isStrict;
         this.in = in;
     }
 
@@ -34,8 +38,18 @@ public final class Bencoding {
      */
     public static Dictionary dictionary(ByteString bytes) throws MalformedMessageException {
         ByteSource in = ByteSource.of(bytes.toByteArray());
-        Object value = new Bencoding(in).value(in.takeByte(), 0);
+        Object value = new Bencoding(in, true).value(in.takeByte(), 0);
         in.end();
+        return asDictionary(value);
+    }
+
+    /** Reads a dictionary on which no hash depends: keys in any order, numbers with leading zeros, and anything after its end. */
+    public static Dictionary looseDictionary(ByteString bytes) throws MalformedMessageException {
+        ByteSource in = ByteSource.of(bytes.toByteArray());
+        return asDictionary(new Bencoding(in, false).value(in.takeByte(), 0));
+    }
+
+    private static Dictionary asDictionary(Object value) throws MalformedMessageException {
         if (value instanceof Dictionary dictionary) {
             return dictionary;
         }
@@ -63,19 +77,15 @@ public final class Bencoding {
     }
 
     private Dictionary dictionary(int depth) throws MalformedMessageException {
-        ImmutableSortedMap.Builder<String, Object> entries = ImmutableSortedMap.naturalOrder();
-        String last = "";
-        boolean isFirst = true;
+        SortedMap<String, Object> entries = new TreeMap<>();
         for (byte first = in.takeByte(); first != 'e'; first = in.takeByte()) {
             String key = new String(string(first).toByteArray(), StandardCharsets.ISO_8859_1);
-            if (!isFirst && key.compareTo(last) <= 0) {
+            if (isStrict && !entries.isEmpty() && key.compareTo(entries.lastKey()) <= 0) {
                 throw new MalformedMessageException("a key out of order before byte " + in.position());
             }
-            isFirst = false;
-            last = key;
-            entries.put(key, value(in.takeByte(), depth + 1));
+            entries.putIfAbsent(key, value(in.takeByte(), depth + 1));
         }
-        return new Dictionary(entries.build());
+        return new Dictionary(ImmutableSortedMap.copyOf(entries));
     }
 
     private ByteString string(byte first) throws MalformedMessageException {
@@ -99,7 +109,7 @@ public final class Bencoding {
         }
         try {
             long number = Long.parseLong(digits.toString());
-            if (Long.toString(number).contentEquals(digits)) {
+            if (!isStrict || Long.toString(number).contentEquals(digits)) {
                 return number;
             }
         } catch (NumberFormatException e) {

@@ -7,6 +7,7 @@ import dsim.codec.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +46,9 @@ public record Dictionary(ImmutableSortedMap<String, Object> entries) {
         return value(key, ImmutableList.class, "a list");
     }
 
-    /** Whether there is a value that is a list. */
-    public boolean isList(String key) {
-        return entries.get(key) instanceof ImmutableList;
+    /** The value of a key, if there is one of this type. */
+    public <T> Optional<T> find(String key, Class<T> type) {
+        return Optional.ofNullable(entries.get(key)).filter(type::isInstance).map(type::cast);
     }
 
     private <T> T value(String key, Class<T> type, String expected) throws MalformedMessageException {

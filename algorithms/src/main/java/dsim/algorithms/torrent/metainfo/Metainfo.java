@@ -5,6 +5,8 @@ import com.google.common.math.LongMath;
 import dsim.actor.ByteString;
 import dsim.algorithms.torrent.protocol.Torrent;
 import dsim.codec.MalformedMessageException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,22 +14,25 @@ import java.util.Set;
 /**
  * The content of a {@code .torrent} file (BEP 3): which files are exchanged, and the hashes of their pieces.
  *
- * @param trackers the URLs of the trackers, the preferred one first; may be empty
+ * @param trackers the URLs of the trackers in tiers, the preferred tier first (BEP 12); may be empty
  * @param name the name of the file, or of the folder that contains the files
  * @param files the files, whose concatenation is divided into pieces
  * @param hashes the SHA-1 of the pieces, 20 bytes each
  * @param torrent identifies the content; the info-hash is the SHA-1 of the {@code info} dictionary
+ * @param ignored what the file has and this program does not support, such as {@code web seeds}
  */
 public record Metainfo(
-        ImmutableList<String> trackers,
+        ImmutableList<ImmutableList<String>> trackers,
         String name,
         ImmutableList<FileEntry> files,
         ByteString hashes,
-        Torrent torrent) {
+        Torrent torrent,
+        ImmutableList<String> ignored) {
 
     private static final int PIECE_LENGTH_MAX = 1 << 26;
     private static final int PIECES_MAX = 1 << 22;
     private static final int FILES_MAX = 100_000;
+    private static final int TRACKERS_MAX = 1000;
 
     private static final String ANNOUNCE = "announce";
     private static final String ANNOUNCE_LIST = "announce-list";
@@ -39,6 +44,7 @@ public record Metainfo(
     private static final String LENGTH = "length";
     private static final String PATH = "path";
     private static final String ATTRIBUTES = "attr";
+    private static final String LINK = "symlink path";
 
     /**
      * A file.
@@ -58,8 +64,7 @@ public record Metainfo(
 
         private static void requireSafe(String part) {
             if (part.isEmpty()
-                    || part.equals(".")
-                    || part.equals("..")
+                    || part.matches("\\.\\.?|[A-Za-z]:\\.*")
                     || part.chars().anyMatch(each -> each == '/' || each == '\\' || each == 0)) {
                 throw new IllegalArgumentException(
                         "the path of a file contains '" + part + "', which is not a file name");
@@ -101,9 +106,15 @@ public record Metainfo(
      * @throws IllegalArgumentException if it is invalid; the message is shown to the user
      */
     public static Metainfo parse(ByteString file) {
+        require(
+                !new String(file.toByteArray(), StandardCharsets.ISO_8859_1).startsWith("magnet:"),
+                "magnet links are not supported: use a torrent file");
         try {
             Dictionary root = Bencoding.dictionary(file);
             Dictionary info = root.dictionary(INFO);
+            require(
+                    info.has(PIECES) || !info.has("meta version"),
+                    "torrents of version 2 (BEP 52) are not supported: use one of version 1, or a hybrid one");
             String name = info.text(NAME);
             ImmutableList<FileEntry> files =
                     info.has(FILES) ? files(name, info.list(FILES)) : ImmutableList.of(file(name, info));
@@ -112,25 +123,43 @@ public record Metainfo(
                     Sha1.of(infoBytes, infoBytes.length),
                     files.stream().mapToLong(FileEntry::length).reduce(0, LongMath::saturatedAdd),
                     (int) info.integer(PIECE_LENGTH, 1, PIECE_LENGTH_MAX));
-            return new Metainfo(trackers(root), name, files, info.bytes(PIECES), torrent);
+            return new Metainfo(trackers(root), name, files, info.bytes(PIECES), torrent, ignored(root, info));
         } catch (MalformedMessageException e) {
             throw new IllegalArgumentException("not a torrent file: " + e.getMessage(), e);
         }
     }
 
-    private static ImmutableList<String> trackers(Dictionary torrent) throws MalformedMessageException {
-        ImmutableList.Builder<String> trackers = ImmutableList.builder();
-        if (torrent.has(ANNOUNCE)) {
-            trackers.add(torrent.text(ANNOUNCE));
-        }
-        if (torrent.has(ANNOUNCE_LIST)) {
-            for (Object tier : torrent.list(ANNOUNCE_LIST)) {
-                for (Object tracker : Dictionary.cast(ANNOUNCE_LIST, tier, ImmutableList.class, "a list of lists")) {
-                    trackers.add(Dictionary.text(ANNOUNCE_LIST, tracker));
+    /** The single tracker comes last if the tiers lack it. */
+    private static ImmutableList<ImmutableList<String>> trackers(Dictionary torrent) throws MalformedMessageException {
+        List<Object> listed =
+                new ArrayList<>(torrent.has(ANNOUNCE_LIST) ? torrent.list(ANNOUNCE_LIST) : ImmutableList.of());
+        torrent.find(ANNOUNCE, ByteString.class).ifPresent(listed::add);
+        Set<String> known = new HashSet<>();
+        ImmutableList.Builder<ImmutableList<String>> tiers = ImmutableList.builder();
+        for (Object entry : listed) {
+            List<String> tier = new ArrayList<>();
+            for (Object tracker : entry instanceof List<?> several ? several : ImmutableList.of(entry)) {
+                String url = Dictionary.text(ANNOUNCE, tracker);
+                if (!url.isBlank() && known.size() < TRACKERS_MAX && known.add(url)) {
+                    tier.add(url);
                 }
             }
+            if (!tier.isEmpty()) {
+                tiers.add(ImmutableList.copyOf(tier));
+            }
         }
-        return trackers.build();
+        return tiers.build();
+    }
+
+    private static ImmutableList<String> ignored(Dictionary root, Dictionary info) throws MalformedMessageException {
+        ImmutableList.Builder<String> ignored = ImmutableList.builder();
+        if (root.has("url-list") || root.has("httpseeds")) {
+            ignored.add("web seeds");
+        }
+        if (info.has(FILES) && info.list(FILES).stream().anyMatch(file -> ((Dictionary) file).has(LINK))) {
+            ignored.add("symbolic links");
+        }
+        return ignored.build();
     }
 
     private static FileEntry file(String name, Dictionary info) throws MalformedMessageException {
@@ -148,7 +177,9 @@ public record Metainfo(
             }
             require(!file.list(PATH).isEmpty(), "the path of a file is empty");
             boolean isPadding = file.has(ATTRIBUTES) && file.text(ATTRIBUTES).contains("p");
-            files.add(new FileEntry(path.build(), file.integer(LENGTH, 0, Long.MAX_VALUE), isPadding));
+            if (!file.has(LINK)) {
+                files.add(new FileEntry(path.build(), file.integer(LENGTH, 0, Long.MAX_VALUE), isPadding));
+            }
         }
         return files.build();
     }

@@ -3,6 +3,7 @@ package dsim.algorithms.torrent.protocol;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
+import dsim.codec.Appended;
 import java.time.Duration;
 
 /** Messages between a peer and its tracker. The tracker closes the connection after its answer, as a server of HTTP 1.0 does. */
@@ -36,7 +37,12 @@ public sealed interface TrackerMessage extends TorrentMessage {
             long left,
             Event event,
             int wanted)
-            implements TrackerMessage {}
+            implements TrackerMessage {
+
+        public Announce with(Event other) {
+            return new Announce(infoHash, peerId, port, uploaded, downloaded, left, other, wanted);
+        }
+    }
 
     /**
      * The answer to an announcement.
@@ -62,4 +68,13 @@ public sealed interface TrackerMessage extends TorrentMessage {
     record SwarmSize(ByteString infoHash, int complete, int downloaded, int incomplete) {}
 
     record AnnounceFailure(String reason) implements TrackerMessage {}
+
+    /** An announcement for one of several trackers. The tracker receives the plain one. */
+    record AnnounceAt(TrackerUrl url, Announce announce) implements TrackerMessage, Appended {}
+
+    /** The answer of a tracker that has moved to another URL, which may be relative. */
+    record Redirect(String location) implements TrackerMessage, Appended {}
+
+    /** What a tracker receives in place of a request that it cannot serve. */
+    record BadRequest(String reason) implements TrackerMessage, Appended {}
 }

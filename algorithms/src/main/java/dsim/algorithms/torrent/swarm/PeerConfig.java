@@ -47,7 +47,20 @@ public record PeerConfig(
         long block,
 
         @Param(value = "blocks requested ahead from each peer", byDefault = "16", min = "1", max = "1000")
-        int pipeline) {
+        int pipeline,
+
+        @Param(
+                value = "who hears of a new piece; lacking: the others get a second bitfield at the end",
+                byDefault = "lacking")
+        HaveTo haveTo) {
+
+    /** The peers that are told of a new piece. */
+    public enum HaveTo {
+        /** As BEP 3 says. */
+        ALL,
+        /** Saves messages in a simulation. Real clients may hang up at the second bitfield. */
+        LACKING
+    }
 
     /** The longest block that a peer may request. Common clients answer up to 128 KiB. */
     static final int LONGEST_BLOCK = 512 << 10;

@@ -28,9 +28,10 @@ import dsim.algorithms.torrent.protocol.StorageMessage.ReadBlock;
 import dsim.algorithms.torrent.protocol.StorageMessage.WriteBlock;
 import dsim.algorithms.torrent.protocol.Torrent;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
+import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Announce;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Event;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
+import dsim.algorithms.torrent.protocol.TrackerTier;
 import dsim.algorithms.torrent.protocol.TransferObservation;
 import dsim.random.Rng;
 import java.nio.charset.StandardCharsets;
@@ -67,9 +68,6 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 
     private static final int ID_LENGTH = 20;
 
-    /** The interval of announcements until the tracker answers. */
-    private static final Duration ANNOUNCE_AGAIN = Duration.ofSeconds(10);
-
     /** A peer that has closed a connection is dialed again after this time. */
     private static final Duration REDIAL_AFTER = Duration.ofSeconds(10);
 
@@ -91,6 +89,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
     private final Torrent torrent;
     private final Context<TorrentMessage, Timer> context;
     private final Choker choker;
+    private final Announcer announcer;
     private final Map<Address, PeerConnection> connections = new LinkedHashMap<>();
 
     /** Until when an address is not dialed, by uptime. */
@@ -120,6 +119,18 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 
     /** A peer that has joined when its storage has been opened. */
     public SwarmPeer(PeerConfig config, Torrent torrent, Context<TorrentMessage, Timer> context) {
+        this(config, torrent, ImmutableList.of(), context);
+    }
+
+    /** A peer with the trackers of a torrent file; if there are none, with that of its configuration. */
+    public SwarmPeer(
+            PeerConfig config,
+            Torrent torrent,
+            ImmutableList<TrackerTier> trackers,
+            Context<TorrentMessage, Timer> context) {
+        this.announcer = trackers.isEmpty()
+                ? new Announcer.Single(config.tracker(), context)
+                : new TieredAnnouncer(trackers, context);
         this.config = config;
         this.torrent = torrent;
         this.context = context;
@@ -156,9 +167,8 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
             upload(block);
         } else if (message instanceof PieceStored stored) {
             onStored(present, stored);
-        } else if (message instanceof Peers answer && from.equals(config.tracker())) {
-            context.setTimer(Timer.ANNOUNCE, answer.interval());
-            answer.peers().forEach(this::dial);
+        } else if (message instanceof TrackerMessage answer) {
+            announcer.onAnswer(from, answer).forEach(this::dial);
         } else if (message instanceof Handshake handshake) {
             onHandshake(present, from, handshake);
         } else if (message instanceof PeerMessage peerMessage) {
@@ -224,19 +234,15 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
     private void announce(Event event) {
         Download present = download;
         long left = present == null ? 0 : present.bytesLeft();
-        context.close(config.tracker()); // it answers once on each connection
-        context.send(
-                config.tracker(),
-                new Announce(
-                        torrent.infoHash(),
-                        peerId,
-                        context.self().port(),
-                        uploaded,
-                        downloaded,
-                        left,
-                        event,
-                        config.connections()));
-        context.setTimer(Timer.ANNOUNCE, ANNOUNCE_AGAIN);
+        announcer.announce(new Announce(
+                torrent.infoHash(),
+                peerId,
+                context.self().port(),
+                uploaded,
+                downloaded,
+                left,
+                event,
+                config.connections()));
         avoided.values().removeIf(until -> until.compareTo(context.uptime()) <= 0);
     }
 
@@ -319,6 +325,8 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         if (present != null && connection != null) {
             avoid(connection, REDIAL_AFTER);
             forget(present, peer);
+        } else if (present != null) {
+            announcer.onDisconnect(peer);
         }
     }
 
@@ -445,10 +453,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
                 .forEach(peer -> disconnect(present, peer));
     }
 
-    /**
-     * Announces a new piece to the peers that lack it. The others get all pieces at once when the download is complete, so that two
-     * complete peers part.
-     */
+    /** Announces a new piece. Every peer learns in the end that this one is complete, so that two complete peers part. */
     private void onStored(Download present, PieceStored stored) {
         present.finish(stored.piece(), stored.isValid());
         sources.finish(stored.piece(), stored.isValid()).forEach(host -> ban(present, host));
@@ -460,10 +465,12 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         context.emit(new TransferObservation.PieceCompleted(stored.piece()));
         Have have = new Have(stored.piece());
         for (PeerConnection each : connections.values()) {
-            if (each.pieces.contains(stored.piece())) {
+            boolean hasPiece = each.pieces.contains(stored.piece());
+            if (hasPiece) {
                 each.needed--;
                 updateInterest(each);
-            } else if (each.isOpen()) {
+            }
+            if (each.isOpen() && (!hasPiece || config.haveTo() == PeerConfig.HaveTo.ALL)) {
                 send(each, have);
             }
         }
@@ -480,7 +487,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
             if (each.pieces.isFull()) {
                 avoid(each, AVOID_FOR);
                 disconnect(present, each.peer);
-            } else if (each.isOpen()) {
+            } else if (each.isOpen() && config.haveTo() == PeerConfig.HaveTo.LACKING) {
                 send(each, all);
             }
         }

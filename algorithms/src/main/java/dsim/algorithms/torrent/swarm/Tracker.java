@@ -1,5 +1,6 @@
 package dsim.algorithms.torrent.swarm;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -7,6 +8,7 @@ import dsim.actor.ByteString;
 import dsim.actor.Context;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
+import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Announce;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Event;
@@ -21,7 +23,7 @@ import java.util.Objects;
 /**
  * A tracker: lists the peers of each torrent, and gives each of them random others.
  *
- * <p>Source: BEP 3. A peer is removed when it announces that it stops, or misses three announcements. Seeds get no other seeds.
+ * <p>Source: BEP 3. A peer is removed when it announces that it stops, or has been silent for too long. Seeds get no other seeds.
  */
 public final class Tracker implements Actor<TorrentMessage, Tracker.Timer> {
 
@@ -34,20 +36,26 @@ public final class Tracker implements Actor<TorrentMessage, Tracker.Timer> {
 
     private final Context<TorrentMessage, Timer> context;
     private final Duration interval;
+    private final Duration keepFor;
     private final Map<ByteString, TrackedPeers> torrents = new LinkedHashMap<>();
 
     /** A tracker that knows no torrent. */
     public Tracker(GroupContext<TrackerConfig> group, Context<TorrentMessage, Timer> context) {
         this.context = context;
         this.interval = group.config().announceEvery();
+        this.keepFor =
+                Comparators.max(interval.multipliedBy(MISSES), group.config().keepFor());
     }
 
     @Override
     public void onMessage(Address from, TorrentMessage message) {
-        if (message instanceof Announce announce) {
+        TorrentMessage request = message instanceof TrackerMessage.AnnounceAt at ? at.announce() : message;
+        if (request instanceof Announce announce) {
             context.send(from, answer(Address.of(from.host(), announce.port()), announce));
-        } else if (message instanceof Scrape scrape) {
+        } else if (request instanceof Scrape scrape) {
             context.send(from, sizes(scrape));
+        } else if (request instanceof TrackerMessage.BadRequest bad) {
+            context.send(from, new AnnounceFailure(bad.reason()));
         }
         context.close(from);
     }
@@ -69,7 +77,7 @@ public final class Tracker implements Actor<TorrentMessage, Tracker.Timer> {
         if (announce.event() == Event.STOPPED) {
             peers.remove(peer);
             return new Peers(interval, ImmutableList.of());
-        } else if (!peers.put(peer, isSeed, now.plus(interval.multipliedBy(MISSES)))) {
+        } else if (!peers.put(peer, isSeed, now.plus(keepFor))) {
             return new AnnounceFailure("too many peers");
         }
         return new Peers(interval, peers.sample(Math.min(announce.wanted(), ANSWER_MAX), peer, isSeed, now));

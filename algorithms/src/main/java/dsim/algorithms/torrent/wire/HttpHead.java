@@ -4,12 +4,14 @@ import dsim.codec.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The first line and the header fields of a request or response of HTTP. */
 final class HttpHead {
 
     private static final int SIZE_MAX = 1 << 13;
-    private static final String END = "\r\n\r\n";
+    private static final Pattern END = Pattern.compile("\r?\n\r?\n");
 
     private final String text;
 
@@ -22,15 +24,15 @@ final class HttpHead {
         byte[] bytes = new byte[Math.min(SIZE_MAX, in.remaining())];
         in.get(in.position(), bytes);
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        int end = text.indexOf(END);
-        if (end < 0) {
+        Matcher end = END.matcher(text);
+        if (!end.find()) {
             if (bytes.length == SIZE_MAX) {
                 throw new MalformedMessageException("an HTTP head of more than " + SIZE_MAX + " bytes");
             }
             return Optional.empty();
         }
-        in.position(in.position() + end + END.length());
-        return Optional.of(new HttpHead(text.substring(0, end)));
+        in.position(in.position() + end.end());
+        return Optional.of(new HttpHead(text.substring(0, end.start())));
     }
 
     /** A word of the first line, from 0. */

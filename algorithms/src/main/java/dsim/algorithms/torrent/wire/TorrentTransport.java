@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import dsim.algorithms.torrent.protocol.PeerMessage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage;
+import dsim.algorithms.torrent.protocol.TrackerUrl;
 import dsim.codec.ByteSink;
 import dsim.codec.Codec;
 import dsim.codec.Decoded;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * The protocols of BEP 3: that of peers, and HTTP 1.0 between a peer and a tracker. The first bytes of a connection decide which
  * of them it uses.
  *
- * @param tracker where announcements are sent to
+ * @param tracker where announcements that name no URL are sent to
  */
 public record TorrentTransport(TrackerUrl tracker) implements Transport<TorrentMessage> {
 
@@ -53,6 +54,8 @@ public record TorrentTransport(TrackerUrl tracker) implements Transport<TorrentM
                 PeerFrames.write(toPeer, out);
             } else if (message instanceof TrackerMessage.Announce announce) {
                 out.putBytes(TrackerRequest.of(tracker, announce));
+            } else if (message instanceof TrackerMessage.AnnounceAt at) {
+                out.putBytes(TrackerRequest.of(at.url(), at.announce()));
             } else if (message instanceof TrackerMessage answer) {
                 out.putBytes(TrackerResponse.of(answer));
             } else {
@@ -69,11 +72,10 @@ public record TorrentTransport(TrackerUrl tracker) implements Transport<TorrentM
             if (isPeer) {
                 return PeerFrames.read(in);
             }
-            byte first = in.get(in.position());
-            if (TrackerRequest.isBegunBy(first)) {
-                return TrackerRequest.read(in);
-            } else if (TrackerResponse.isBegunBy(first)) {
+            if (TrackerResponse.isBegunBy(in)) {
                 return TrackerResponse.read(in, false);
+            } else if (TrackerRequest.isBegunBy(in.get(in.position()))) {
+                return TrackerRequest.read(in);
             }
             Optional<PeerMessage.Handshake> handshake = PeerFrames.readHandshake(in);
             isPeer = handshake.isPresent();
@@ -83,9 +85,7 @@ public record TorrentTransport(TrackerUrl tracker) implements Transport<TorrentM
         @Override
         public Optional<Decoded<TorrentMessage>> decodeLast(ByteBuffer in) throws MalformedMessageException {
             Optional<TrackerMessage> answer =
-                    !isPeer && in.hasRemaining() && TrackerResponse.isBegunBy(in.get(in.position()))
-                            ? TrackerResponse.read(in, true)
-                            : Optional.empty();
+                    !isPeer && TrackerResponse.isBegunBy(in) ? TrackerResponse.read(in, true) : Optional.empty();
             return answer.isPresent() ? decoded(answer) : Codec.super.decodeLast(in);
         }
 

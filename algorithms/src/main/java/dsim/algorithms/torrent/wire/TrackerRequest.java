@@ -3,12 +3,14 @@ package dsim.algorithms.torrent.wire;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dsim.actor.ByteString;
 import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Announce;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Event;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Scrape;
+import dsim.algorithms.torrent.protocol.TrackerUrl;
 import dsim.codec.MalformedMessageException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -32,7 +34,7 @@ final class TrackerRequest {
     private TrackerRequest() {}
 
     static boolean isBegunBy(byte first) {
-        return first == 'G';
+        return first >= 'A' && first <= 'Z';
     }
 
     static byte[] of(TrackerUrl tracker, Announce announce) {
@@ -68,7 +70,17 @@ final class TrackerRequest {
 
     static Optional<TrackerMessage> read(ByteBuffer in) throws MalformedMessageException {
         Optional<HttpHead> head = HttpHead.read(in);
-        return head.isPresent() ? Optional.of(request(head.get().word(1))) : Optional.empty();
+        if (head.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    head.get().word(0).equals("GET")
+                            ? request(head.get().word(1))
+                            : new TrackerMessage.BadRequest("a tracker answers GET only"));
+        } catch (MalformedMessageException e) {
+            return Optional.of(new TrackerMessage.BadRequest(String.valueOf(e.getMessage())));
+        }
     }
 
     private static TrackerMessage request(String target) throws MalformedMessageException {
@@ -89,6 +101,9 @@ final class TrackerRequest {
     }
 
     private static Announce announce(Map<String, String> values) throws MalformedMessageException {
+        values.putIfAbsent("uploaded", "0");
+        values.putIfAbsent("downloaded", "0");
+        Integer wanted = Ints.tryParse(values.getOrDefault("numwant", ""));
         return new Announce(
                 id(values, INFO_HASH),
                 id(values, "peer_id"),
@@ -97,10 +112,13 @@ final class TrackerRequest {
                 number(values, "downloaded", 0, Long.MAX_VALUE),
                 number(values, "left", 0, Long.MAX_VALUE),
                 event(values.getOrDefault("event", "")),
-                values.containsKey("numwant") ? (int) number(values, "numwant", 0, Integer.MAX_VALUE) : WANTED_USUAL);
+                wanted == null || wanted < 0 ? WANTED_USUAL : wanted);
     }
 
     private static ByteString id(Map<String, String> values, String name) throws MalformedMessageException {
+        if (!values.containsKey(name)) {
+            throw new MalformedMessageException("'" + name + "' is missing in the query");
+        }
         ByteString id = unescaped(values.getOrDefault(name, ""));
         if (id.size() != ID_SIZE) {
             throw new MalformedMessageException("'" + name + "' has " + id.size() + " bytes, not " + ID_SIZE);

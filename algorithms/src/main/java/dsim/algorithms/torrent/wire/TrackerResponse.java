@@ -1,5 +1,6 @@
 package dsim.algorithms.torrent.wire;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.net.InetAddresses;
@@ -20,12 +21,19 @@ import java.net.Inet4Address;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The answer of an HTTP tracker. Answers to a scrape are written only. */
+/** The answer of an HTTP tracker. It is read as leniently as libtorrent does. Answers to a scrape are written only. */
 final class TrackerResponse {
 
-    private static final int SIZE_MAX = 1 << 19;
+    /** For answers that name no interval of at least a second. */
+    private static final long INTERVAL_USUAL_SECONDS = 10;
+
+    private static final int IPV4_SIZE = 4;
+    private static final int IPV6_SIZE = 16;
     private static final int PEERS_MAX = 1000;
     private static final int INTERVAL_MAX_SECONDS = 24 * 60 * 60;
 
@@ -37,8 +45,9 @@ final class TrackerResponse {
 
     private TrackerResponse() {}
 
-    static boolean isBegunBy(byte first) {
-        return first == 'H';
+    /** Whether bytes begin as {@code HTTP} does, and not as a request such as {@code HEAD}. */
+    static boolean isBegunBy(ByteBuffer in) {
+        return in.remaining() > 1 && in.get(in.position()) == 'H' && in.get(in.position() + 1) == 'T';
     }
 
     static byte[] of(TrackerMessage answer) {
@@ -107,47 +116,73 @@ final class TrackerResponse {
         if (head.isEmpty()) {
             return Optional.empty();
         }
-        Integer stated = Ints.tryParse(head.get().field("Content-Length").orElse(""));
-        int size = stated == null && isWhole ? in.remaining() : stated == null ? SIZE_MAX : stated;
-        if (size < 0 || size > SIZE_MAX) {
-            throw new MalformedMessageException("an answer of " + size + " bytes");
-        } else if (in.remaining() < size) {
+        String status = head.get().word(1);
+        Optional<String> location = head.get().field("Location");
+        if (status.startsWith("3") && location.isPresent()) {
+            in.position(in.limit());
+            return Optional.of(new TrackerMessage.Redirect(location.get()));
+        }
+        Optional<ByteString> body = HttpBody.read(head.get(), in, isWhole);
+        if (body.isEmpty()) {
             in.position(start);
             return Optional.empty();
         }
-        ByteString body = ByteString.of(ByteSource.of(in).takeBytes(size));
-        in.position(in.position() + size);
         return Optional.of(
-                head.get().word(1).equals("200")
-                        ? answer(Bencoding.dictionary(body))
-                        : new AnnounceFailure("HTTP status " + head.get().word(1)));
+                status.equals("200")
+                        ? answer(Bencoding.looseDictionary(body.get()))
+                        : new AnnounceFailure("HTTP status " + status));
     }
 
     private static TrackerMessage answer(Dictionary answer) throws MalformedMessageException {
-        return answer.has(FAILURE)
-                ? new AnnounceFailure(answer.text(FAILURE))
-                : new Peers(
-                        Duration.ofSeconds(answer.integer(INTERVAL, 0, INTERVAL_MAX_SECONDS)),
-                        answer.isList(PEERS) ? peers(answer.list(PEERS)) : peers(answer.bytes(PEERS)));
-    }
-
-    private static ImmutableList<Address> peers(ByteString compact) throws MalformedMessageException {
-        ByteSource in = ByteSource.of(compact.toByteArray());
-        ImmutableList.Builder<Address> peers = ImmutableList.builder();
-        for (int count = 0; in.remaining() > 0 && count < PEERS_MAX; count++) {
-            String host = InetAddresses.fromInteger(in.takeInt()).getHostAddress();
-            peers.add(Address.of(host, Short.toUnsignedInt(in.takeShort())));
+        if (answer.has(FAILURE)) {
+            return new AnnounceFailure(text(answer.bytes(FAILURE)));
         }
-        return peers.build();
+        Stream<Address> peers = Stream.of(
+                        listed(answer), compact(answer, PEERS, IPV4_SIZE), compact(answer, "peers6", IPV6_SIZE))
+                .flatMap(List::stream);
+        return new Peers(interval(answer), peers.limit(PEERS_MAX).collect(ImmutableList.toImmutableList()));
     }
 
-    private static ImmutableList<Address> peers(ImmutableList<?> dictionaries) throws MalformedMessageException {
-        ImmutableList.Builder<Address> peers = ImmutableList.builder();
-        for (Object each : dictionaries.subList(0, Math.min(PEERS_MAX, dictionaries.size()))) {
-            if (each instanceof Dictionary peer && peer.bytes(HOST).size() > 0) {
-                peers.add(Address.of(peer.text(HOST), (int) peer.integer(PORT, 0, 65_535)));
+    private static Duration interval(Dictionary answer) {
+        long stated =
+                answer.find(INTERVAL, Long.class).filter(seconds -> seconds > 0).orElse(INTERVAL_USUAL_SECONDS);
+        long least = answer.find("min interval", Long.class).orElse(0L);
+        return Duration.ofSeconds(Math.min(Math.max(stated, least), INTERVAL_MAX_SECONDS));
+    }
+
+    private static String text(ByteString bytes) {
+        return new String(bytes.toByteArray(), StandardCharsets.UTF_8);
+    }
+
+    private static List<Address> compact(Dictionary answer, String key, int hostSize) throws MalformedMessageException {
+        ByteSource in = ByteSource.of(
+                answer.find(key, ByteString.class).orElse(ByteString.empty()).toByteArray());
+        List<Address> peers = new ArrayList<>();
+        while (in.remaining() >= hostSize + Short.BYTES) {
+            peers.add(Address.of(host(in.takeBytes(hostSize)), Short.toUnsignedInt(in.takeShort())));
+        }
+        return peers;
+    }
+
+    private static String host(byte[] bytes) {
+        return bytes.length == IPV4_SIZE
+                ? InetAddresses.fromInteger(Ints.fromByteArray(bytes)).getHostAddress()
+                : String.join(
+                        ":", Splitter.fixedLength(4).split(ByteString.of(bytes).toHex()));
+    }
+
+    /** The peers in a list of dictionaries. An entry that names none is skipped. */
+    private static List<Address> listed(Dictionary answer) {
+        List<Address> peers = new ArrayList<>();
+        for (Object each : answer.find(PEERS, List.class).orElse(ImmutableList.of())) {
+            if (each instanceof Dictionary peer) {
+                String host = text(peer.find(HOST, ByteString.class).orElse(ByteString.empty()));
+                long port = peer.find(PORT, Long.class).orElse(-1L);
+                if (!host.isEmpty() && port >= 0 && port <= 0xFFFF) {
+                    peers.add(Address.of(host, (int) port));
+                }
             }
         }
-        return peers.build();
+        return peers;
     }
 }

@@ -28,7 +28,7 @@ class MetainfoTest {
         Metainfo metainfo = Metainfo.parse(SampleTorrent.file(TRACKER));
 
         assertEquals(new Torrent(ByteString.ofHex(SampleTorrent.INFO_HASH), 5_000_000, 1 << 18), metainfo.torrent());
-        assertEquals(ImmutableList.of(TRACKER), metainfo.trackers());
+        assertEquals(ImmutableList.of(ImmutableList.of(TRACKER)), metainfo.trackers());
         assertEquals(
                 "[swarm/a.bin, swarm/sub/b.bin, swarm/c.bin]", metainfo.files().toString());
     }

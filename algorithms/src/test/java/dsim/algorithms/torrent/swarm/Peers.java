@@ -13,6 +13,15 @@ final class Peers {
 
     /** The defaults, with few requests ahead. */
     static PeerConfig with(Selection selection, boolean isFreeRider, boolean hasEndGame, Optional<Long> uploadLimit) {
+        return with(selection, isFreeRider, hasEndGame, uploadLimit, PeerConfig.HaveTo.LACKING);
+    }
+
+    static PeerConfig with(
+            Selection selection,
+            boolean isFreeRider,
+            boolean hasEndGame,
+            Optional<Long> uploadLimit,
+            PeerConfig.HaveTo haveTo) {
         return new PeerConfig(
                 TRACKER,
                 4,
@@ -26,7 +35,8 @@ final class Peers {
                 Optional.of(Duration.ofMinutes(1)),
                 50,
                 16_384,
-                2);
+                2,
+                haveTo);
     }
 
     static PeerConfig standard() {

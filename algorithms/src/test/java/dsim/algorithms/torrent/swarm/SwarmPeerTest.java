@@ -15,6 +15,7 @@ import dsim.algorithms.torrent.protocol.PeerMessage.Choke;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.Have;
 import dsim.algorithms.torrent.protocol.PeerMessage.Interested;
+import dsim.algorithms.torrent.protocol.PeerMessage.NotInterested;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
 import dsim.algorithms.torrent.protocol.PeerMessage.Unchoke;
@@ -35,6 +36,7 @@ import dsim.testkit.RecordingContext.Effect.Sent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,5 +265,23 @@ class SwarmPeerTest {
 
         assertEquals(List.of(), atOnce);
         assertEquals(1, sentTo(A).size());
+    }
+
+    /** rtorrent and ctorrent hang up at a second bitfield. */
+    @Test
+    void canReportItsLastPieceWithoutABitfield() {
+        SwarmPeer strict = new SwarmPeer(
+                Peers.with(Selection.RAREST, false, true, Optional.empty(), PeerConfig.HaveTo.ALL), TORRENT, context);
+        strict.onStart();
+        strict.onMessage(Storage.ADDRESS, new Opened(ByteString.ofHex("c0")));
+        strict.onMessage(A, handshake(A));
+        strict.onMessage(A, new Have(2));
+        strict.onMessage(A, new Unchoke());
+        strict.onMessage(A, new Piece(2, 0, blob(100)));
+        context.take();
+
+        strict.onMessage(Storage.ADDRESS, new PieceStored(2, true));
+
+        assertEquals(List.of(new NotInterested(), new Have(2)), sentTo(A));
     }
 }

@@ -71,7 +71,10 @@ class SwarmTest {
                 .sink(bound)
                 .sink(complete);
         GroupContext<TrackerConfig> tracker = new GroupContext<>(
-                "tracker", new TrackerConfig(Duration.ofSeconds(10)), ImmutableMap.of(), ImmutableMap.of());
+                "tracker",
+                new TrackerConfig(Duration.ofSeconds(10), Duration.ZERO),
+                ImmutableMap.of(),
+                ImmutableMap.of());
         ActorFactory<TorrentMessage, Tracker.Timer> trackerActor = context -> new Tracker(tracker, context);
         plan.node(nodes.get(0), trackerActor, transport);
         for (int i = 1; i < nodes.size(); i++) {

@@ -8,7 +8,9 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
+import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Announce;
+import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Event;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Scrape;
 import dsim.algorithms.torrent.protocol.TrackerMessage.ScrapeResult;
@@ -29,7 +31,10 @@ class TrackerTest {
             new RecordingContext<>(Address.of("tracker", 6969));
     private final Tracker tracker = new Tracker(
             new GroupContext<>(
-                    "tracker", new TrackerConfig(Duration.ofSeconds(10)), ImmutableMap.of(), ImmutableMap.of()),
+                    "tracker",
+                    new TrackerConfig(Duration.ofSeconds(10), Duration.ofMinutes(15)),
+                    ImmutableMap.of(),
+                    ImmutableMap.of()),
             context);
 
     private void announce(int port, long left, Event event) {
@@ -52,5 +57,25 @@ class TrackerTest {
         assertEquals(
                 List.of(new ScrapeResult(ImmutableList.of(new SwarmSize(HASH, 1, 1, 1)))),
                 context.take(Sent.class).stream().map(Sent::message).toList());
+    }
+
+    @Test
+    void listsASeedThatAnnouncesEveryFiveMinutes() {
+        announce(1, 0, Event.STARTED);
+        context.passTime(Duration.ofSeconds(301));
+        context.take();
+
+        announce(2, 7, Event.STARTED);
+
+        assertEquals(
+                List.of(Address.of("caller", 1)),
+                ((TrackerMessage.Peers) context.take(Sent.class).get(0).message()).peers());
+    }
+
+    @Test
+    void answersAWrongRequestWithItsReason() {
+        tracker.onMessage(CALLER, new TrackerMessage.BadRequest("why"));
+
+        assertEquals(new AnnounceFailure("why"), context.take(Sent.class).get(0).message());
     }
 }

@@ -27,6 +27,7 @@ import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Scrape;
 import dsim.algorithms.torrent.protocol.TrackerMessage.ScrapeResult;
 import dsim.algorithms.torrent.protocol.TrackerMessage.SwarmSize;
+import dsim.algorithms.torrent.protocol.TrackerUrl;
 import dsim.codec.ByteSink;
 import dsim.codec.Codec;
 import dsim.codec.Decoded;
@@ -148,7 +149,7 @@ class TorrentTransportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"13426974546f7272656f", "9a", "13", "474554202f20485454502f312e300d0a0d0a"})
+    @ValueSource(strings = {"13426974546f7272656f", "9a", "13", "474554202f20485454502f312e300d0a"})
     void refusesOtherProtocolsAndIncompleteHandshakes(String bytes) {
         assertThrows(MalformedMessageException.class, () -> decoded(bytes, 1000));
     }
