@@ -57,6 +57,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .transport(config -> transport(config.network()))
                 .deadlines(config -> Deadlines.DEFAULT.withConnect(config.answerWithin()))
                 .client()
+                .revision(2, "a list above its limit and a disconnect after getdata are given their true causes")
                 .check("block-fetched", "every started client has fetched its block", run -> new Fetches())
                 .metric(FETCHES.metric(
                         "fetch.duration",
@@ -71,6 +72,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         "fetches a Bitcoin block, tampers with it, and reports why nodes reject it",
                         mode -> mode.options(BlockOptions.class)
                                 .scenario(BlockOptions::scenario)
+                                .everyAddress("peers", ClientConfig::peers)
                                 .file(
                                         "write-block",
                                         "tampered-block",
@@ -88,6 +90,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         BitcoinMessage.class,
                         group -> BitcoinPeer.factory(group.config(), group.nodes()))
                 .summary("Bitcoin full node with real blocks that emulates Core, Knots, btcd or bcoin")
+                .revision(2, "a list above the limit of the protocol ends the connection")
                 .transport(config -> transport(config.network().network()))
                 .check(
                         "tampered-refused",

@@ -46,18 +46,32 @@ public record BlockFile(Optional<BitcoinNetwork> network, ImmutableList<ByteBuff
 
     /**
      * Removes the obfuscation of a node's block file: since version 28, Bitcoin Core combines its bytes with a repeated key by
-     * XOR.
+     * XOR. The zeros that it reserves after the last block are not combined. Other files are returned as they are.
      *
      * @param key the content of the file {@code xor.dat} in the same folder
      */
     public static byte[] decoded(byte[] content, byte[] key) {
-        boolean isPlain = content.length < Integer.BYTES
-                || BitcoinNetwork.ofMagic(ByteBuffer.wrap(content).getInt()).isPresent();
+        if (key.length == 0 || hasMagic(content)) {
+            return content;
+        }
         byte[] decoded = content.clone();
-        for (int i = 0; i < content.length && key.length > 0 && !isPlain; i++) {
+        for (int i = 0; i < content.length; i++) {
             decoded[i] ^= key[i % key.length];
         }
-        return decoded;
+        if (!hasMagic(decoded)) {
+            return content;
+        }
+        ByteBuffer frames = ByteBuffer.wrap(decoded).order(ByteOrder.LITTLE_ENDIAN);
+        long end = 0;
+        while (end + FRAME <= decoded.length && frames.getInt((int) end) == frames.getInt(0)) {
+            end += FRAME + Integer.toUnsignedLong(frames.getInt((int) end + Integer.BYTES));
+        }
+        return end < content.length && isZero(content, (int) end) ? Arrays.copyOf(decoded, (int) end) : decoded;
+    }
+
+    private static boolean hasMagic(byte[] bytes) {
+        return bytes.length >= Integer.BYTES
+                && BitcoinNetwork.ofMagic(ByteBuffer.wrap(bytes).getInt()).isPresent();
     }
 
     private static BlockFile framed(byte[] bytes, BitcoinNetwork network) throws MalformedMessageException {

@@ -145,7 +145,9 @@ final class FetchBlock implements PeerTask {
         } else {
             String command =
                     connection.isWaiting(ClientTimer.BLOCK_TIMEOUT) ? "getdata" : isListed ? "getblocks" : "getheaders";
-            String hint = connection.isWaiting(ClientTimer.BLOCK_TIMEOUT) ? ", as pruned nodes do" : "";
+            String hint = connection.isWaiting(ClientTimer.BLOCK_TIMEOUT)
+                    ? ", as nodes do for old blocks at their upload limit"
+                    : "";
             connection.fail(Failure.DISCONNECTED, PeerConnection.ended(why) + " after " + command + hint);
         }
     }

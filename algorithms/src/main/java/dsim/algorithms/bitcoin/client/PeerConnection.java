@@ -164,7 +164,7 @@ final class PeerConnection {
             }
             case OVERSIZE -> fail(Failure.MALFORMED, "it announced " + garbled.description());
             case WRONG_CHECKSUM -> failIfNeeded(Failure.CHECKSUM, garbled);
-            case MALFORMED_PAYLOAD -> failIfNeeded(Failure.MALFORMED, garbled);
+            case MALFORMED_PAYLOAD, LIST_TOO_LONG -> failIfNeeded(Failure.MALFORMED, garbled);
         }
     }
 

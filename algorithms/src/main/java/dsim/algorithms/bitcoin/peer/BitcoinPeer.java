@@ -352,7 +352,7 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
             case OTHER_NETWORK -> session.version.isEmpty() ? Misbehavior.WRONG_MAGIC_FIRST : Misbehavior.WRONG_MAGIC;
             case WRONG_CHECKSUM -> Misbehavior.BAD_CHECKSUM;
             case MALFORMED_PAYLOAD -> Misbehavior.MALFORMED;
-            case OVERSIZE -> Misbehavior.OVERSIZE;
+            case OVERSIZE, LIST_TOO_LONG -> Misbehavior.OVERSIZE;
         };
         onMisbehavior(session, misbehavior, frame.command(), frame.description());
     }

@@ -1,6 +1,8 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.net.InetAddresses;
+import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Script;
@@ -106,7 +108,7 @@ public record BlockOptions(
                     + ", which may ban this host: add --yes-on-main to confirm");
         }
         String nodes = peers.orElse(ImmutableList.of()).stream()
-                .map(peer -> peer.indexOf(':') < 0 ? peer + ":" + of.port() : peer)
+                .map(peer -> "'" + address(peer, of).toString().replace("'", "''") + "'")
                 .collect(Collectors.joining(", "));
         String steps = Stream.of(Step.values())
                 .filter(step -> step != Step.ORIGINAL && (step != Step.MINED || mine))
@@ -134,5 +136,13 @@ public record BlockOptions(
                 output,
                 payee(of),
                 submit ? steps : "");
+    }
+
+    /** A name or an IP address of either version, with or without a port. */
+    private static Address address(String peer, BitcoinNetwork of) {
+        if (InetAddresses.isInetAddress(peer)) {
+            return Address.of(peer, of.port());
+        }
+        return Address.parse(peer.indexOf(':') < 0 || peer.endsWith("]") ? peer + ":" + of.port() : peer);
     }
 }

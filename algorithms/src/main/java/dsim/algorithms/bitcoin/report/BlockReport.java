@@ -27,6 +27,7 @@ import dsim.algorithms.bitcoin.validation.Coin;
 import dsim.algorithms.bitcoin.validation.Finding;
 import dsim.algorithms.bitcoin.validation.Finding.Result;
 import dsim.algorithms.bitcoin.validation.Reason;
+import dsim.algorithms.bitcoin.validation.UncheckedRules;
 import dsim.algorithms.bitcoin.validation.Validation;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -166,7 +167,7 @@ final class BlockReport {
                     + (others == 0 ? "" : "; and " + others + " further " + (others == 1 ? "reason" : "reasons"));
         } else if (it.tampering().redirection().isOfCoinbase()) {
             return "nodes accept the tampered block: no signature covers the outputs of a coinbase, and the proof of"
-                    + " work is valid. But no later block links to it";
+                    + " work is valid. But no later block links to it" + unchecked(it.last());
         }
         return "no violation found in the tampered block" + unchecked(it.last());
     }
@@ -176,13 +177,14 @@ final class BlockReport {
         return first.rejectName() + ", " + first.evidence();
     }
 
-    private static String unchecked(Validation validation) {
-        String rules = validation.findings().stream()
+    private String unchecked(Validation validation) {
+        Stream<String> open = validation.findings().stream()
                 .filter(finding -> finding.result() == Result.NOT_CHECKED || finding.result() == Result.PASSED_IN_PART)
                 .map(finding -> finding.rule().title()
                         + (finding.result() == Result.PASSED_IN_PART ? " in part" : "")
-                        + " (" + finding.evidence() + ")")
-                .collect(Collectors.joining(", "));
+                        + " (" + finding.evidence() + ")");
+        String rules =
+                Stream.concat(open, UncheckedRules.of(block, context).stream()).collect(Collectors.joining(", "));
         return rules.isEmpty() ? "" : "; NOT CHECKED: " + rules;
     }
 
@@ -226,7 +228,7 @@ final class BlockReport {
         return of.transactions().get(change.transaction()).outputs().get(change.output());
     }
 
-    private static Table steps(TamperedBlock it) {
+    private Table steps(TamperedBlock it) {
         Table.Builder table = Table.titled(
                 "",
                 "Why nodes reject it",

@@ -97,7 +97,11 @@ public final class FetchReport implements LiveObserver {
                 ? Optional.empty()
                 : Optional.of(failures.stream()
                         .map(failed -> failed.peer() + " (" + failed.failure().word() + "): " + failed.sentence())
-                        .collect(Collectors.joining("; ", "no peer delivered the block: ", "")));
+                        .collect(Collectors.joining(
+                                "; ",
+                                "no peer delivered the block" + (isDone ? "" : " in time")
+                                        + (failures.isEmpty() ? "" : ": "),
+                                "")));
     }
 
     @Override

@@ -174,7 +174,10 @@ public record BitcoinWire(BitcoinNetwork network) implements Transport<BitcoinMe
                         evidence);
             }
             try {
-                return Payload.read(command, payload);
+                Optional<String> excess = Payload.excess(command, payload);
+                return excess.isPresent()
+                        ? new InvalidFrame(FrameError.LIST_TOO_LONG, command, excess.get(), evidence)
+                        : Payload.read(command, payload);
             } catch (MalformedMessageException e) {
                 return new InvalidFrame(
                         FrameError.MALFORMED_PAYLOAD,

@@ -11,5 +11,8 @@ public enum FrameError {
 
     WRONG_CHECKSUM,
 
-    MALFORMED_PAYLOAD
+    MALFORMED_PAYLOAD,
+
+    /** A list of hashes, headers or addresses is longer than the protocol allows. */
+    LIST_TOO_LONG
 }

@@ -43,6 +43,17 @@ final class Payload {
     private static final int LOCATOR_MAX = 101;
     private static final int ITEMS_MAX = 50_000;
     private static final int USER_AGENT_MAX = 256;
+    private static final int ADDRESSES_MAX = 1000;
+
+    /** The longest list of each message for which nodes disconnect. Source: {@code net_processing.cpp} of Bitcoin Core. */
+    private static final ImmutableMap<String, Integer> LIST_LIMITS = ImmutableMap.of(
+            "getheaders", LOCATOR_MAX,
+            "getblocks", LOCATOR_MAX,
+            "inv", ITEMS_MAX,
+            "getdata", ITEMS_MAX,
+            "headers", Headers.LIMIT,
+            "addr", ADDRESSES_MAX,
+            "addrv2", ADDRESSES_MAX);
 
     /** How the messages of a type are encoded. */
     private record Form<M extends BitcoinMessage>(
@@ -67,7 +78,7 @@ final class Payload {
                     "headers",
                     Headers.class,
                     (headers, out) -> out.putList(headers.headers(), Payload::writeHeader),
-                    in -> new Headers(atMost(Headers.LIMIT, in.takeList(BlockHeader.SIZE + 1, Payload::readHeader)))),
+                    in -> new Headers(in.takeList(BlockHeader.SIZE + 1, Payload::readHeader))),
             new Form<>(
                     "getblocks",
                     GetBlocks.class,
@@ -113,6 +124,22 @@ final class Payload {
         ChainWriter out = new ChainWriter();
         formOf(message).write(message, out);
         return out.toByteArray();
+    }
+
+    /** Says how the list in a payload exceeds its limit, if it does. */
+    static Optional<String> excess(String command, byte[] payload) throws MalformedMessageException {
+        Integer limit = LIST_LIMITS.get(command);
+        if (limit == null || payload.length <= limit) {
+            return Optional.empty();
+        }
+        ChainReader in = new ChainReader(payload);
+        if (command.equals("getheaders") || command.equals("getblocks")) {
+            in.takeInt(); // the protocol version
+        }
+        long count = in.takeCompactSize();
+        return count > limit
+                ? Optional.of("'" + command + "' has a list of " + count + " elements, the limit is " + limit)
+                : Optional.empty();
     }
 
     static BitcoinMessage read(String command, byte[] payload) throws MalformedMessageException {
@@ -169,7 +196,7 @@ final class Payload {
     }
 
     private static ImmutableList<Hash256> readLocator(ChainReader in) throws MalformedMessageException {
-        return atMost(LOCATOR_MAX, in.takeList(Hash256.SIZE, ChainReader::takeHash));
+        return in.takeList(Hash256.SIZE, ChainReader::takeHash);
     }
 
     private static void writeItems(ImmutableList<InventoryItem> items, ChainWriter out) {

@@ -1,6 +1,7 @@
 package dsim.algorithms.bitcoin.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
@@ -8,6 +9,7 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.BitcoinWorld;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
+import dsim.algorithms.bitcoin.chain.ChainWriter;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.GetBlocks;
@@ -24,6 +26,8 @@ import dsim.algorithms.bitcoin.wire.BitcoinWire;
 import dsim.algorithms.bitcoin.wire.FrameError;
 import dsim.algorithms.bitcoin.wire.InventoryItem;
 import dsim.algorithms.bitcoin.wire.NetAddress;
+import dsim.codec.ByteSink;
+import dsim.codec.Codec;
 import dsim.codec.MalformedMessageException;
 import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect.Closed;
@@ -290,5 +294,41 @@ class BitcoinPeerTest {
         node.onMessage(CALLER, new NotFound(ImmutableList.of()));
 
         assertEquals("", did());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "getheaders, 4, 101, 32",
+        "getblocks, 4, 101, 32",
+        "inv, 0, 50000, 36",
+        "getdata, 0, 50000, 36",
+        "headers, 0, 2000, 81",
+        "addr, 0, 1000, 30",
+        "addrv2, 0, 1000, 9"
+    })
+    void disconnectsAtAListAboveItsLimit(String command, int prefix, int limit, int size)
+            throws MalformedMessageException {
+        assertFalse(withList(command, prefix, limit, size) instanceof InvalidFrame);
+
+        met("knots").onMessage(CALLER, withList(command, prefix, limit + 1, size));
+
+        assertEquals("close", did());
+    }
+
+    /** A message of zeros with a list, as it is read from the wire. */
+    private static BitcoinMessage withList(String command, int prefix, int count, int size)
+            throws MalformedMessageException {
+        Codec<BitcoinMessage> codec = new BitcoinWire(BitcoinNetwork.MAIN).codec(CALLER);
+        ByteSink frame = new ByteSink();
+        codec.encode(
+                new Other(
+                        command,
+                        new ChainWriter()
+                                .putBytes(ByteString.of(new byte[prefix]))
+                                .putCompactSize(count)
+                                .putBytes(ByteString.of(new byte[count * size + Hash256.SIZE]))
+                                .toByteString()),
+                frame);
+        return codec.decode(ByteBuffer.wrap(frame.toByteArray())).orElseThrow().message();
     }
 }
