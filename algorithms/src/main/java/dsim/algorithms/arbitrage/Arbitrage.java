@@ -78,6 +78,7 @@ public final class Arbitrage implements AlgorithmProvider {
                                 nodes: {detector: {run: arbitrage}}
                                 expect: [{always: loops-pay}]
                                 """)
+                                .ipv4Only()
                                 .observer(LiveDetector::new)
                                 .offline(QuoteFile::read))
                 .build());

@@ -14,6 +14,7 @@ import dsim.document.Facts;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -52,6 +53,7 @@ final class LiveDetector implements LiveObserver {
     private final QuoteCount quotes = new QuoteCount();
     private long eventAtNanos;
     private boolean hasQuotes;
+    private boolean hasHeard;
     private boolean isLimited;
     private boolean isDone;
 
@@ -63,12 +65,13 @@ final class LiveDetector implements LiveObserver {
     @Override
     public void on(TraceEvent event) {
         quotes.on(event);
+        hasHeard |= event.kind() == TraceEvent.Kind.DELIVER || event.reason().equals(DropReason.MALFORMED.toString());
         if (event.kind() == TraceEvent.Kind.DELIVER
                 || event.kind() == TraceEvent.Kind.TIMER
                 || event.kind() == TraceEvent.Kind.ACTION) {
             eventAtNanos = realNanos.getAsLong();
-        } else if (event.subject() instanceof QuotesReceived) {
-            hasQuotes = true;
+        } else if (event.subject() instanceof QuotesReceived received) {
+            hasQuotes |= received.inForce() + received.stale() + received.outOfOrder() + received.tooMany() > 0;
         } else if (event.subject() instanceof CycleFound found) {
             reactionNanos.accept(realNanos.getAsLong() - eventAtNanos);
             Opportunity opportunity = new Opportunity(event.timeNanos(), found.cycle());
@@ -96,7 +99,9 @@ final class LiveDetector implements LiveObserver {
                 : request.config()
                         .feed()
                         .map(feed -> "no quotes from the price feed at " + feed
-                                + ": it is down, or cannot reach this address");
+                                + (hasHeard
+                                        ? ": what arrives is no quote of this --layout"
+                                        : ": it is down, or cannot reach this address"));
     }
 
     @Override

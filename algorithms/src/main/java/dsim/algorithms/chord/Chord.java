@@ -172,7 +172,8 @@ public final class Chord implements AlgorithmProvider {
                                         .orElse(0))
                                 .scenario(none ->
                                         "nodes: {node: {run: chord, params: {transport: stream, answer-within: 10s}}}")
-                                .observer(request -> new LiveMember()))
+                                .observer(request -> new LiveMember(request.config())))
+                .revision(3, "a newcomer of a course's dialect does not wait for its own update")
                 .build();
     }
 

@@ -38,12 +38,13 @@ public final class Clocks implements AlgorithmProvider {
         return Algorithm.named("time-server", TimeServer.Config.class, CristianMessage.class, TimeServer::new)
                 .summary("answers each request with its clock time")
                 .example(CRISTIAN_EXAMPLE)
-                .transport(config -> config.format().transport())
+                .transport(TimeServer.Config::transport)
                 .server()
                 .serve(
                         "clock",
                         "Answers clients with the time of this machine",
                         mode -> mode.port(config -> CLOCK_PORT)
+                                .byDefault("unasked-after", "200ms")
                                 .options(LiveClock.Format.class)
                                 .scenario(LiveClock.Format::server))
                 .build();
@@ -69,6 +70,8 @@ public final class Clocks implements AlgorithmProvider {
                         mode -> mode.options(LiveClock.ClientOptions.class)
                                 .scenario(LiveClock.ClientOptions::client)
                                 .observer(request -> new LiveClock(
+                                        Optional.of("no time from "
+                                                + request.config().server()),
                                         request.config().every().isPresent(),
                                         Optional.of(request.config().format().zone()))))
                 .build();
@@ -85,7 +88,10 @@ public final class Clocks implements AlgorithmProvider {
                 .live(
                         "berkeley-node",
                         "Runs a node of a group that elects its master",
-                        mode -> mode.observer(request -> new LiveClock(true, Optional.empty())))
+                        mode -> mode.observer(request -> new LiveClock(
+                                request.config().members().map(all -> "no round with another node"),
+                                true,
+                                Optional.empty())))
                 .build();
     }
 
@@ -120,6 +126,8 @@ public final class Clocks implements AlgorithmProvider {
                         mode -> mode.options(LiveClock.CourseOptions.class)
                                 .scenario(LiveClock.CourseOptions::slave)
                                 .observer(request -> new LiveClock(
+                                        Optional.of("no correction from "
+                                                + request.config().master()),
                                         true,
                                         Optional.of(request.config().format().zone()))))
                 .build();

@@ -76,26 +76,31 @@ final class LiveClock implements LiveObserver {
         return zone.map(Zone::toString).orElseGet(() -> now.getZone().getId());
     }
 
+    private final Optional<String> withoutResult;
     private final boolean isRepeated;
     private final Optional<Zone> zone;
     private final Set<String> notes = new LinkedHashSet<>();
     private Optional<Estimated> best = Optional.empty();
     private Optional<Duration> correction = Optional.empty();
     private Optional<String> failure = Optional.empty();
+    private boolean hasHeard;
 
     /**
      * Creates an observer.
      *
+     * @param withoutResult the failure of a run that learns nothing of another clock; empty for a node that is alone
      * @param isRepeated whether the run goes on after the first correction
      * @param zone of times that are sent as text, if there are any
      */
-    LiveClock(boolean isRepeated, Optional<Zone> zone) {
+    LiveClock(Optional<String> withoutResult, boolean isRepeated, Optional<Zone> zone) {
+        this.withoutResult = withoutResult;
         this.isRepeated = isRepeated;
         this.zone = zone;
     }
 
     @Override
     public void on(TraceEvent event) {
+        hasHeard |= event.kind() == TraceEvent.Kind.DELIVER && !event.peer().equals(event.node());
         if (event.subject() instanceof Estimated estimated) {
             best = best.filter(earlier -> earlier.roundTrip().compareTo(estimated.roundTrip()) <= 0)
                     .or(() -> Optional.of(estimated));
@@ -121,7 +126,10 @@ final class LiveClock implements LiveObserver {
 
     @Override
     public Optional<String> failure() {
-        return failure;
+        boolean hasResult = hasHeard && (correction.isPresent() || best.isPresent());
+        return failure.isPresent() || hasResult
+                ? failure
+                : withoutResult.map(what -> what + " before the time was over");
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class Gcd implements AlgorithmProvider {
                 .transport(GroupTransport::gcd)
                 .deadlines(config -> Deadlines.DEFAULT.withIdle(IDLE))
                 .server()
-                .narrator(GcdNarration.SENTENCES)
+                .narrator(GcdNarration.OfServer::new)
                 .serve(
                         "gcd",
                         "Runs a Group Coordinator Daemon (labs 1 and 2), with members on request",

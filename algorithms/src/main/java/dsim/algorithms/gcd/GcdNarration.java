@@ -65,6 +65,22 @@ final class GcdNarration {
         return event -> SENTENCES.apply(event).or(() -> election.apply(event));
     }
 
+    /** Names the program whose request a GCD refuses: the sender of the last message. */
+    static final class OfServer implements Function<TraceEvent, Optional<String>> {
+        private String sender = "";
+
+        @Override
+        public Optional<String> apply(TraceEvent event) {
+            if (event.kind() == TraceEvent.Kind.DELIVER) {
+                sender = event.peer().host();
+            }
+            return SENTENCES
+                    .apply(event)
+                    .map(sentence ->
+                            event.subject() instanceof RequestRefused ? sentence + " (from " + sender + ")" : sentence);
+        }
+    }
+
     private static String members(int count) {
         return Numbers.counted(count, "member");
     }

@@ -36,12 +36,13 @@ final class LiveBully implements LiveObserver {
     private static final Duration GCD_WITHIN = Duration.ofSeconds(5);
 
     private final Address gcd;
-    private Optional<String> failure = Optional.of("no answer yet");
+    private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
     private boolean isDone;
 
     LiveBully(Address gcd) {
         this.gcd = gcd;
+        this.failure = Optional.of(LiveClient.noList(gcd));
     }
 
     record Options(

@@ -30,16 +30,19 @@ final class LiveClient implements LiveObserver {
     private final Address gcd;
     private final Table.Builder members =
             Table.titled("members", "Members", Column.words("member", "member"), Column.below("answer", "answer"));
-    private Optional<String> failure = Optional.empty();
+    private Optional<String> failure;
     private boolean isDone;
 
     LiveClient(Address gcd) {
         this.gcd = gcd;
+        this.failure = Optional.of(noList(gcd));
     }
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof MemberAnswered greeted) {
+        if (event.subject() instanceof GcdObservation.ListReceived) {
+            failure = Optional.empty();
+        } else if (event.subject() instanceof MemberAnswered greeted) {
             members.row(greeted.member(), greeted.answer());
         } else if (event.subject() instanceof MemberUnreachable silent) {
             members.row(silent.member(), silent.why());
@@ -52,9 +55,16 @@ final class LiveClient implements LiveObserver {
         }
     }
 
+    static String noList(Address gcd) {
+        return "no list from the GCD at " + gcd + " before the time was over";
+    }
+
     static String refusal(Address gcd, GcdRefused refused) {
         return "the GCD at " + gcd + " answers '" + refused.answer() + "'"
-                + (refused.answer().startsWith("Unexpected message") ? "; try another --dialect" : "");
+                + (refused.answer().startsWith("Unexpected message")
+                                || refused.answer().contains("invalid answer")
+                        ? "; try another --dialect"
+                        : "");
     }
 
     @Override

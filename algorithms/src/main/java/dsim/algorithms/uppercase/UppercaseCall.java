@@ -42,7 +42,7 @@ final class UppercaseCall implements LiveObserver {
 
     @Override
     public Optional<String> failure() {
-        return failure;
+        return isDone() ? failure : Optional.of("no answer from " + config.server() + " before the time was over");
     }
 
     @Override

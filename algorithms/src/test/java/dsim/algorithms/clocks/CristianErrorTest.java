@@ -43,7 +43,10 @@ class CristianErrorTest {
     private static Measured measured(Latency latency, int tries, Optional<Duration> accuracy) {
         TimeFormat format = new TimeFormat(Dialect.OWN, new Zone(ZoneOffset.UTC));
         GroupContext<TimeServer.Config> server = new GroupContext<>(
-                "server", new TimeServer.Config(Duration.ZERO, format), ImmutableMap.of(), ImmutableMap.of());
+                "server",
+                new TimeServer.Config(Duration.ZERO, Optional.empty(), format),
+                ImmutableMap.of(),
+                ImmutableMap.of());
         GroupContext<CristianClient.Config> client = new GroupContext<>(
                 "client",
                 new CristianClient.Config(

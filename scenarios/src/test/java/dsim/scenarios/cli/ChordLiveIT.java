@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
 import dsim.actor.Address;
@@ -25,6 +26,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Chord rings on real sockets of this machine, with nodes in other processes. */
 class ChordLiveIT {
@@ -115,6 +119,10 @@ class ChordLiveIT {
         return List.copyOf(ports.values());
     }
 
+    private static Collection<List<Integer>> orders() throws IOException {
+        return Collections2.permutations(ports(3));
+    }
+
     private Process program(Path program, String... arguments) throws IOException {
         return new ProcessBuilder(Stream.concat(Stream.of("python3", program.toString()), Stream.of(arguments))
                         .toList())
@@ -129,12 +137,13 @@ class ChordLiveIT {
     }
 
     /** A Python node begins a ring, a node of this program joins it, and another Python node joins through that one. */
-    @Test
-    void formsARingWithTheCoursePrograms() throws Exception {
+    @ParameterizedTest
+    @MethodSource("orders")
+    @Timeout(60)
+    void formsARingWithTheCoursePrograms(List<Integer> ports) throws Exception {
         Path program = directory.resolve("chord_f24.py");
         Files.writeString(program, Resources.toString(getClass().getResource("chord_f24.py"), StandardCharsets.UTF_8));
         assumeTrue(hasPython());
-        List<Integer> ports = ports(3);
         String list = ports.stream().map(String::valueOf).collect(Collectors.joining(","));
         String ours = String.valueOf(ports.get(1));
         String config = "dialect: f24, ports: [" + list + "]";

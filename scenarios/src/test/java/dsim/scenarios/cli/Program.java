@@ -9,11 +9,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.condition.OS;
 
 /** A program in a process of its own. It is killed when it is closed. */
 final class Program implements AutoCloseable {
@@ -50,7 +53,7 @@ final class Program implements AutoCloseable {
     /** Runs a command of dsim, with separate output and errors. Signals that the parent ignores have their default effect. */
     static Process process(Path directory, String... args) throws IOException {
         return new ProcessBuilder(ImmutableList.<String>builder()
-                        .add("env", "--default-signal=INT")
+                        .addAll(OS.LINUX.isCurrentOs() ? List.of("env", "--default-signal=INT") : List.of())
                         .addAll(JAVA)
                         .add(args)
                         .build())
@@ -60,6 +63,7 @@ final class Program implements AutoCloseable {
 
     /** Sends a signal such as {@code INT}. */
     static void signal(Process process, String signal) throws IOException, InterruptedException {
+        assumeTrue(!OS.WINDOWS.isCurrentOs(), "Windows has no signals");
         new ProcessBuilder("kill", "-" + signal, String.valueOf(process.pid()))
                 .start()
                 .waitFor();
@@ -71,6 +75,14 @@ final class Program implements AutoCloseable {
                 directory,
                 ImmutableList.<String>builder().addAll(JAVA).add(args).build(),
                 LISTENS);
+    }
+
+    /** Runs a command of dsim that knows no host names but those in a file of the form of {@code /etc/hosts}. */
+    static Program withHosts(Path hosts, String... args) throws IOException {
+        List<String> command = new ArrayList<>(JAVA);
+        command.add(1, "-Djdk.net.hosts.file=" + hosts);
+        command.addAll(List.of(args));
+        return new Program(hosts.getParent(), ImmutableList.copyOf(command), LISTENS);
     }
 
     /** Runs a script of the test resources. Where there is no Python, the test is skipped. */

@@ -19,7 +19,7 @@ PORT_OF = {node_id(port): int(port) for port in sys.argv[1].split(',')}
 
 
 def call(node, method, first=None, second=None):
-    with socket.create_connection(('localhost', PORT_OF[node]), 10) as peer:
+    with socket.create_connection(('localhost', PORT_OF[node])) as peer:
         peer.sendall(pickle.dumps((method, first, second)))
         return pickle.loads(peer.recv(8192))
 

@@ -2,6 +2,7 @@ package dsim.algorithms.chord.client;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.ProgressListener;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
@@ -12,6 +13,7 @@ import dsim.algorithms.chord.protocol.Peer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.trace.TraceEvent;
@@ -24,6 +26,7 @@ public final class LiveChord implements LiveObserver {
     private Progress progress = new Progress(0, 0, 1);
     private Optional<Answered> answer = Optional.empty();
     private Optional<String> failure = Optional.empty();
+    private boolean isMisunderstood;
 
     /**
      * Follows a client.
@@ -36,12 +39,14 @@ public final class LiveChord implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
+        isMisunderstood |= event.subject() == DisconnectReason.MALFORMED;
         if (event.subject() instanceof Progress latest) {
             progress = latest;
         } else if (event.subject() instanceof Answered answered) {
             answer = Optional.of(answered);
         } else if (event.subject() instanceof Unreachable unreachable) {
-            failure = Optional.of("no Chord node answers at " + node + ": " + unreachable.reason());
+            failure = Optional.of((isMisunderstood ? "no Chord node of this dialect at " : "no Chord node answers at ")
+                    + node + ": " + unreachable.reason());
         }
     }
 
@@ -52,6 +57,10 @@ public final class LiveChord implements LiveObserver {
 
     @Override
     public Optional<String> failure() {
+        if (!isDone()) {
+            return Optional.of("the ring at " + node + " has answered for " + progress.answered() + " of "
+                    + Numbers.counted(progress.keys(), "key") + " before the time was over");
+        }
         return progress.failed() == 0
                 ? failure
                 : Optional.of(answer.flatMap(one -> one.answer().owner())

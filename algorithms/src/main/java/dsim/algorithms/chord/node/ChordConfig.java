@@ -93,7 +93,7 @@ public record ChordConfig(
     }
 
     /** Whether nodes follow {@link Rules#CLASSROOM}. Published nodes of the course do. */
-    boolean isClassroom() {
+    public boolean isClassroom() {
         return rules == Rules.CLASSROOM || format.isOfCourse();
     }
 }

@@ -61,6 +61,9 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
     private final Map<BigInteger, Entry> entries = new TreeMap<>();
     private Peer predecessor;
 
+    /** The member that this one, as a newcomer, has asked last to update a finger. */
+    private Peer notified;
+
     /** The links that observers know. */
     private final Map<Class<?>, ChordObservation> emitted = new HashMap<>();
 
@@ -84,6 +87,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         this.fingers = new Peer[space.bits()];
         Arrays.fill(fingers, self);
         this.predecessor = self;
+        this.notified = self;
     }
 
     // ---- joining
@@ -148,8 +152,10 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
             return;
         }
         BigInteger last = space.cut(self.id().add(BigInteger.ONE).subtract(BigInteger.ONE.shiftLeft(k)));
-        findPredecessor(
-                last, route -> ask(route.before, new Body.UpdateFingerTable(self, k), done -> updateOthers(k + 1)));
+        findPredecessor(last, route -> {
+            notified = route.before;
+            ask(notified, new Body.UpdateFingerTable(self, k), done -> updateOthers(k + 1));
+        });
     }
 
     private void updateFinger(Peer newcomer, int k, Consumer<Body> onAnswer) {
@@ -160,6 +166,8 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         if (isCloser) {
             fingers[k] = newcomer;
             emitLinks();
+        }
+        if (isCloser && !hasGoneRound(newcomer)) {
             calls.ask(
                     self,
                     predecessor,
@@ -169,6 +177,14 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         } else {
             onAnswer.accept(new Body.Done());
         }
+    }
+
+    /**
+     * Whether the update that this node has begun would return to the member that got it first. With one request to a member at a
+     * time, it would wait for itself.
+     */
+    private boolean hasGoneRound(Peer newcomer) {
+        return config.format().isOfCourse() && newcomer.id().equals(self.id()) && predecessor.equals(notified);
     }
 
     private void emitLinks() {

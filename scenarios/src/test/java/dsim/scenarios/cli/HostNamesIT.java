@@ -1,0 +1,60 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.scenarios.cli.console.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Names with several addresses, and IPv6. */
+class HostNamesIT {
+    @TempDir
+    private Path directory = Path.of("");
+
+    private Path hosts() throws IOException {
+        return Files.writeString(
+                directory.resolve("hosts"), Loopback.assumed("127.0.0.2") + " many.test\n127.0.0.1 many.test\n");
+    }
+
+    @Test
+    void leadToTheAddressThatAccepts() throws IOException, InterruptedException {
+        try (Program server = Program.dsim(directory, "serve", "clock", "--port", "0");
+                Program client = Program.withHosts(hosts(), "live", "cristian", "many.test:" + server.port())) {
+            assertEquals(ExitCode.OK, client.exitCode());
+        }
+    }
+
+    @Test
+    void standForAllBitcoinNodesOfASeed() throws IOException {
+        Path hosts = hosts();
+        try (Program full = Program.dsim(directory, "serve", "bitcoin", "--port", "0")) {
+            String port = full.port();
+            try (Program pruned =
+                    Program.dsim(directory, "serve", "bitcoin", "--pruned", "--listen", "127.0.0.2:" + port)) {
+                pruned.prints(" at 127.0.0.2");
+                try (Program client = Program.withHosts(
+                        hosts, "live", "bitcoin", "many.test:" + port, "--height", "1", "--no-tamper")) {
+                    client.prints("127.0.0.2:" + port);
+                    client.prints("the block is valid");
+                }
+            }
+        }
+    }
+
+    @Test
+    void mayBeIpv6WhereTheProtocolAllowsIt() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(Loopback.assumed("::1")))) {
+            String peer = "[::1]:" + silent.getLocalPort();
+
+            Shell.in(directory)
+                    .run("live", "bitcoin", peer, "--height", "1", "--answer-within", "1s")
+                    .assertSays(ExitCode.UNREACHABLE, peer + " (silent)");
+            Shell.in(directory).run("live", "arbitrage", peer).assertSays(ExitCode.USAGE, "use IPv4");
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dsim.scenarios.cli;
+
+import dsim.scenarios.cli.console.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients whose time is over before they have a result, and programs that do not understand each other. */
+class WithoutResultIT {
+    @TempDir
+    private Path directory = Path.of("");
+
+    private Shell.Said live(String command, ServerSocket server, String time) throws IOException {
+        String address = "127.0.0.1:" + server.getLocalPort();
+        Files.writeString(directory.resolve("seeds"), address);
+        Files.writeString(directory.resolve("table.csv"), "id,name,team,year\nquill,Ada,Owls,2001\n");
+        Shell.in(directory).run("torrent-make", "table.csv", "--tracker", "http://" + address, "--out", "x.torrent");
+        return Shell.in(directory)
+                .run(("live " + command.replace("SERVER", address) + " --for " + time).split(" ", -1));
+    }
+
+    private static ServerSocket server() throws IOException {
+        return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "arbitrage SERVER",
+                "berkeley SERVER",
+                "berkeley-node SERVER",
+                "bitcoin SERVER --height 1",
+                "bully --gcd SERVER",
+                "chord --join SERVER",
+                "chord-get SERVER key",
+                "chord-put SERVER table.csv",
+                "chord-remove SERVER key",
+                "cristian SERVER",
+                "gcd SERVER",
+                "gossip-peer --seeds seeds",
+                "torrent-fetch x.torrent --out copy",
+                "torrent-seed x.torrent --dir .",
+                "uppercase SERVER text"
+            })
+    void failAtASilentServer(String command) throws IOException {
+        try (ServerSocket silent = server()) {
+            live(command, silent, "100ms").assertSays(ExitCode.UNREACHABLE);
+        }
+    }
+
+    /** For some clients the answer is malformed, for others the beginning of a message. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "berkeley SERVER",
+                "chord-get SERVER key",
+                "chord --join SERVER",
+                "cristian SERVER",
+                "gcd SERVER",
+                "bully --gcd SERVER",
+                "gossip-peer --seeds seeds"
+            })
+    void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws IOException {
+        try (ServerSocket server = server()) {
+            new Thread(() -> {
+                        try (Socket client = server.accept()) {
+                            client.getOutputStream().write("1797521549.342".getBytes(StandardCharsets.US_ASCII));
+                            client.getInputStream().readAllBytes();
+                        } catch (IOException e) {
+                            // the client resets the connection
+                        }
+                    })
+                    .start();
+
+            live(command, server, "1s").assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+        }
+    }
+
+    @Test
+    void areNamedByTheServerThatTurnsThemAway() throws IOException {
+        try (Program node = Program.dsim(directory, "live", "chord")) {
+            Shell.in(directory)
+                    .run("live", "chord-get", "127.0.0.1:" + node.port(), "key", "--dialect", "f24")
+                    .assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+
+            node.prints("node turns away 127.0.0.1:");
+        }
+    }
+}
