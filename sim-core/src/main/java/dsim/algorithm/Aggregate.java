@@ -2,6 +2,7 @@ package dsim.algorithm;
 
 import dsim.check.Measurement;
 import dsim.check.Metric;
+import dsim.check.Requests;
 import dsim.trace.TraceSink;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -13,6 +14,9 @@ import java.util.function.Supplier;
  * @param <S> collects the events
  */
 public final class Aggregate<S extends TraceSink> {
+    /** The client requests of all algorithms of a run. */
+    public static final Aggregate<Requests> REQUESTS = new Aggregate<>(Requests::new);
+
     private final Function<SharedAggregates, S> create;
 
     /** An aggregate of events only. */

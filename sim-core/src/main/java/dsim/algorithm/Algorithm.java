@@ -17,6 +17,7 @@ import dsim.check.Linearizable;
 import dsim.check.Metric;
 import dsim.check.Operation;
 import dsim.check.ReportObserver;
+import dsim.check.RequestTracker;
 import dsim.check.RoleTracker;
 import dsim.codec.Deadlines;
 import dsim.codec.RecordTransport;
@@ -62,11 +63,20 @@ public final class Algorithm<C extends Record, M, T> {
         this.assumptions = parts.assumptions.build();
         this.revisions = ImmutableList.copyOf(parts.revisions);
         this.actions = parts.actions.build();
-        this.checks = parts.checks.build();
+        this.checks = requestTracker().isPresent() ? withRequestsDone(parts.checks.build()) : parts.checks.build();
         this.metrics = parts.metrics.build();
         this.roles = parts.roles.build();
         this.liveModes = parts.liveModes.build();
         this.reportObservers = parts.reportObservers.buildOrThrow();
+    }
+
+    private static <C extends Record> ImmutableList<CheckDefinition<C>> withRequestsDone(
+            ImmutableList<CheckDefinition<C>> own) {
+        CheckDefinition<C> done = new CheckDefinition<>(
+                "requests-done",
+                "all client requests of the run are done",
+                (run, shared) -> shared.of(Aggregate.REQUESTS).allDone());
+        return ImmutableList.<CheckDefinition<C>>builder().addAll(own).add(done).build();
     }
 
     /**
@@ -209,8 +219,26 @@ public final class Algorithm<C extends Record, M, T> {
         return parts.problem.apply(parts.config.cast(group), nodes);
     }
 
+    /** The statements that apply before anything has happened in a run. */
     public ImmutableList<String> theory(Deployment<C> run) {
-        return parts.theory.apply(run);
+        return theory(run, new SharedAggregates()).get();
+    }
+
+    /** The statements that apply to a run, to be read when the aggregates have received its events. */
+    public Supplier<ImmutableList<String>> theory(Deployment<C> run, SharedAggregates aggregates) {
+        return parts.theory.apply(run, aggregates);
+    }
+
+    /** Creates the tracker of one run; empty if the algorithm has no client requests. */
+    public Optional<RequestTracker> requestTracker() {
+        return parts.requests
+                .map(Supplier::get)
+                .or(() -> actions.isEmpty() ? Optional.empty() : Optional.of(RequestTracker.ofOperations()));
+    }
+
+    /** See {@link Builder#sameForAllSeeds}. */
+    public Optional<String> sameForAllSeeds(Record group) {
+        return parts.sameForAllSeeds.apply(parts.config.cast(group));
     }
 
     /**
@@ -247,7 +275,10 @@ public final class Algorithm<C extends Record, M, T> {
         private boolean isListening = true;
         private boolean isServer;
         private BiFunction<C, Integer, Optional<String>> problem = (group, nodes) -> Optional.empty();
-        private Function<Deployment<C>, ImmutableList<String>> theory = run -> ImmutableList.of();
+        private BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> theory =
+                (run, shared) -> ImmutableList::of;
+        private Optional<Supplier<RequestTracker>> requests = Optional.empty();
+        private Function<C, Optional<String>> sameForAllSeeds = group -> Optional.empty();
         private Supplier<Function<TraceEvent, Optional<String>>> narrator = () -> event -> Optional.empty();
         private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
         private final ImmutableList.Builder<String> assumptions = ImmutableList.builder();
@@ -460,7 +491,29 @@ public final class Algorithm<C extends Record, M, T> {
 
         /** What theory predicts for a run; empty where its conditions are not met. */
         public Builder<C, M, T> theory(Function<Deployment<C>, ImmutableList<String>> statements) {
+            return observedTheory((run, shared) -> () -> statements.apply(run));
+        }
+
+        /**
+         * As {@link #theory}, where the conditions depend on what happens in the run.
+         *
+         * @param statements asks for its aggregates before the run; its result is read after the run
+         */
+        public Builder<C, M, T> observedTheory(
+                BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> statements) {
             theory = statements;
+            return this;
+        }
+
+        /** When client requests are done; by default as {@link RequestTracker#ofOperations} decides. */
+        public Builder<C, M, T> requests(Supplier<RequestTracker> perRun) {
+            requests = Optional.of(perRun);
+            return this;
+        }
+
+        /** A note for sweeps, if something that readers take for random does not depend on the seed. */
+        public Builder<C, M, T> sameForAllSeeds(Function<C, Optional<String>> sentence) {
+            sameForAllSeeds = sentence;
             return this;
         }
 

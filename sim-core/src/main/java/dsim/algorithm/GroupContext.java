@@ -3,6 +3,7 @@ package dsim.algorithm;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.random.Seed;
 import java.util.Map;
 
 /**
@@ -12,13 +13,24 @@ import java.util.Map;
  * @param config its parameters
  * @param groups the addresses of all nodes that run the same algorithm, by the name of their group, in order
  * @param identities the identities that the scenario lists or draws, by address; empty if nodes are numbered by position
+ * @param seed that of the run, for draws that all nodes must agree on
  * @param <C> the configuration record
  */
 public record GroupContext<C>(
         String group,
         C config,
         ImmutableMap<String, ImmutableList<Address>> groups,
-        ImmutableMap<Address, Object> identities) {
+        ImmutableMap<Address, Object> identities,
+        Seed seed) {
+
+    /** A group in a run with seed 1. */
+    public GroupContext(
+            String group,
+            C config,
+            ImmutableMap<String, ImmutableList<Address>> groups,
+            ImmutableMap<Address, Object> identities) {
+        this(group, config, groups, identities, Seed.of(1));
+    }
 
     /** All nodes that run the same algorithm, in the order of the scenario. */
     public ImmutableList<Address> allNodes() {

@@ -1,6 +1,7 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,6 +75,10 @@ final class HistorySearch {
             return endNanos;
         }
 
+        boolean isFinished() {
+            return end != Long.MAX_VALUE;
+        }
+
         boolean isRead() {
             return operation instanceof Operation.Read;
         }
@@ -97,7 +102,7 @@ final class HistorySearch {
         }
 
         private boolean explains(Optional<String> value) {
-            return !isRead() || end == Long.MAX_VALUE || result.equals(value);
+            return !isRead() || result.equals(value);
         }
 
         @Override
@@ -145,7 +150,18 @@ final class HistorySearch {
 
     private HistorySearch() {}
 
+    /** Leaves out unfinished calls that no read has seen: they can be ordered last, and each would double the search. */
     static Result of(ImmutableList<Call> calls) {
+        Set<Optional<String>> seen = calls.stream()
+                .filter(call -> call.isRead() && call.isFinished())
+                .map(Call::result)
+                .collect(ImmutableSet.toImmutableSet());
+        return search(calls.stream()
+                .filter(call -> call.isFinished() || !call.isRead() && seen.contains(call.written()))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    private static Result search(ImmutableList<Call> calls) {
         Entry head = new Entry(-1, false);
         Entry[] ends = new Entry[calls.size()];
         link(head, calls, ends);

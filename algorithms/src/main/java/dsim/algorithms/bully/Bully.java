@@ -72,9 +72,11 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("the network is not partitioned: each side elects a leader")
+                .assumes(
+                        "without probes, announcements arrive in the order in which they were made: a node follows the last one")
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
-                .theory(BullyTheory::of)
+                .observedTheory(BullyTheory::of)
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED))
                 .build());
     }

@@ -4,19 +4,20 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ElectionCost.Count;
-import dsim.algorithms.election.Electorate;
-import dsim.algorithms.election.InitialLeader;
+import dsim.algorithms.election.ElectionHistory;
+import dsim.algorithms.election.ElectionHistory.Prediction;
+import dsim.algorithms.election.ObservedElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.algorithms.election.study.ElectionTrial;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.algorithms.election.study.ElectionTrial.Situation;
-import dsim.fault.Fault;
-import dsim.fault.FaultSchedule;
-import dsim.fault.Target;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /**
  * Message counts of one Bully election, in closed form. The nodes have the ids 1 to n and know each other, no message is lost,
@@ -57,64 +58,28 @@ public final class BullyTheory {
                 .build();
     }
 
-    /** The cost of one election in a run; empty if messages can be lost, or if other nodes than the highest crash. */
-    static ImmutableList<String> of(Deployment<Bully.Config> run) {
-        Electorate ranks = Electorate.numbered(run.config().options().order(), run.nodes());
-        int n = run.nodes().size();
-        if (n < 2
-                || !run.isReliable()
-                || !onlyHighestCrashes(run, ranks.highest().address())) {
-            return ImmutableList.of();
+    /** The cost of the elections of a run that took the course above, with no node dead or only the highest. */
+    static Supplier<ImmutableList<String>> of(Deployment<Bully.Config> run, SharedAggregates shared) {
+        ElectionHistory history = ElectionHistory.of(shared, BullyMessage.COUNTED);
+        return () -> history.statements(run.nodes().size(), BullyTheory::predict);
+    }
+
+    private static Optional<Prediction> predict(ObservedElection election) {
+        ImmutableList<Address> ranking = election.ranking();
+        OptionalInt starter = election.cascadeFrom();
+        int n = ranking.size();
+        if (n < 2 || starter.isEmpty() || !election.dead().stream().allMatch(ranking.get(n - 1)::equals)) {
+            return Optional.empty();
         }
-        return onlyStarter(run)
-                .map(starter -> ImmutableList.of(
-                        oneElection(n, ranks.above(ranks.idAt(starter)).size(), run.has(Fault.Crash.class))))
-                .orElseGet(() -> ImmutableList.of(
-                        "one election, highest of n = " + n + " nodes dead, d nodes above the starter: d² + n − 1"
-                                + " messages, " + range(coordinatorCrashed(n, n - 1), coordinatorCrashed(n, 1))
-                                + ", mean " + ElectionCost.text(coordinatorCrashedMean(n)),
-                        "one election, all n = " + n + " nodes alive, d nodes above the starter: d(d + 1) + n − 1"
-                                + " messages, " + range(falseAlarm(n, n), falseAlarm(n, 1))));
-    }
-
-    private static boolean onlyHighestCrashes(Deployment<Bully.Config> run, Address highest) {
-        return run.faults().entries().stream()
-                .map(FaultSchedule.Entry::fault)
-                .allMatch(fault -> !(fault instanceof Fault.Crash crash)
-                        || crash.nodes() instanceof Target.Holders holders
-                                && holders.role().equals("leader")
-                        || isNumbered(run) && crash.nodes().equals(Target.of(highest)));
-    }
-
-    private static boolean isNumbered(Deployment<Bully.Config> run) {
-        return run.groups().stream().allMatch(Deployment.NodeGroup::isNumbered);
-    }
-
-    /** The node that starts the only election, if the scenario determines it: nodes neither elect at start nor probe. */
-    private static Optional<Address> onlyStarter(Deployment<Bully.Config> run) {
-        boolean isQuiet = run.groups().stream()
-                .map(Deployment.NodeGroup::config)
-                .allMatch(config -> config.probeEvery().isEmpty() && config.initialLeader() == InitialLeader.HIGHEST);
-        return isQuiet
-                        && isNumbered(run)
-                        && !run.has(Fault.Restart.class)
-                        && run.actions().size() == 1
-                        && run.actions().get(0).nodes().size() == 1
-                ? Optional.of(run.actions().get(0).nodes().get(0))
-                : Optional.empty();
-    }
-
-    private static String oneElection(int n, int d, boolean isHighestDead) {
-        return isHighestDead && d > 0
-                ? "highest of n = " + n + " nodes dead, d = " + d + " nodes above the starter: d² + n − 1 = "
-                        + coordinatorCrashed(n, n - d)
-                : "all n = " + n + " nodes alive, d = " + d + " nodes above the starter: d(d + 1) + n − 1 = "
-                        + falseAlarm(n, n - d);
-    }
-
-    private static String range(ElectionCost least, ElectionCost most) {
-        return ElectionCost.text(least.total().all()) + " to "
-                + ElectionCost.text(most.total().all());
+        int i = starter.getAsInt();
+        String above = "d = " + (n - i) + " nodes above the lowest starter: ";
+        return Optional.of(
+                election.dead().isEmpty()
+                        ? new Prediction(
+                                "all n = " + n + " nodes alive, " + above + "d(d + 1) + n − 1", falseAlarm(n, i))
+                        : new Prediction(
+                                "highest of n = " + n + " nodes dead, " + above + "d² + n − 1",
+                                coordinatorCrashed(n, i)));
     }
 
     /**

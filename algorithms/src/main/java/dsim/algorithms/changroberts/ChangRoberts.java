@@ -37,7 +37,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
-                .theory(ChangRobertsTheory::of)
+                .observedTheory(ChangRobertsTheory::of)
                 .narrator(() -> new ElectionNarration(ChangRobertsMessage.COUNTED, ChangRobertsMessage::content))
                 .build());
     }

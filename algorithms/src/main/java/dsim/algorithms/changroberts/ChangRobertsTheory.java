@@ -2,19 +2,25 @@ package dsim.algorithms.changroberts;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import dsim.actor.Address;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ElectionCost.Count;
-import dsim.algorithms.election.InitialLeader;
+import dsim.algorithms.election.ElectionHistory;
+import dsim.algorithms.election.ElectionHistory.Prediction;
+import dsim.algorithms.election.ObservedElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.algorithms.election.study.ElectionTrial;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.algorithms.election.study.ElectionTrial.Situation;
-import dsim.fault.Fault;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -68,17 +74,34 @@ public final class ChangRobertsTheory {
                 "nodes: {p: {run: chang-roberts, count: " + ranks.size() + ", identity: [" + identities + "]}}\n");
     }
 
-    /** The cost of an election that all nodes start together; empty for runs with faults or losses, and if others start it. */
-    static ImmutableList<String> of(Deployment<ChangRoberts.Config> run) {
+    /** The cost of the elections of a run that all nodes started together. */
+    static Supplier<ImmutableList<String>> of(Deployment<ChangRoberts.Config> run, SharedAggregates shared) {
+        ElectionHistory history = ElectionHistory.of(shared, ChangRobertsMessage.COUNTED);
         int n = run.nodes().size();
-        boolean allStart = run.config().options().electOnStart() && run.config().initialLeader() == InitialLeader.NONE;
-        if (!allStart || !run.isReliable() || run.has(Fault.class)) {
-            return ImmutableList.of();
-        }
-        return ImmutableList.of(
-                "all n = " + n + " nodes start together, each followed by the next higher: 2n − 1 + n = " + best(n),
-                "each followed by the next lower: n(n + 1)/2 + n = " + worst(n),
-                "mean over all placements: n·H(n) + n = " + mean(n));
+        return () -> {
+            ImmutableList<String> exact = history.statements(n, election -> predict(run.nodes(), election));
+            return exact.isEmpty()
+                    ? exact
+                    : ImmutableList.<String>builder()
+                            .addAll(exact)
+                            .add(otherPlacements(n))
+                            .build();
+        };
+    }
+
+    private static Optional<Prediction> predict(ImmutableList<Address> ring, ObservedElection election) {
+        return election.isStartedByAllAtOnce()
+                ? Optional.of(new Prediction(
+                        "all n = " + ring.size() + " nodes start together: sum of distances to the next higher + n",
+                        placed(ImmutableList.copyOf(Lists.transform(ring, election.ranking()::indexOf)))))
+                : Optional.empty();
+    }
+
+    private static String otherPlacements(int n) {
+        return "over all placements, such an election costs from "
+                + ElectionCost.text(best(n).total().all()) + " (3n − 1) to "
+                + ElectionCost.text(worst(n).total().all()) + " (n(n + 1)/2 + n), in the mean "
+                + ElectionCost.text(mean(n).total().all()) + " (n·H(n) + n)";
     }
 
     /**

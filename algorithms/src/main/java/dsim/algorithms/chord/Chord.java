@@ -8,27 +8,26 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
-import dsim.algorithm.Deployment;
 import dsim.algorithm.Param;
 import dsim.algorithms.chord.client.ChordClient;
 import dsim.algorithms.chord.client.LiveChord;
 import dsim.algorithms.chord.client.LiveMember;
 import dsim.algorithms.chord.metrics.ChordNarration;
+import dsim.algorithms.chord.metrics.ClientTasks;
 import dsim.algorithms.chord.metrics.LookupStatistics;
 import dsim.algorithms.chord.metrics.Maintenance;
+import dsim.algorithms.chord.metrics.NodeRequests;
 import dsim.algorithms.chord.metrics.RingCheck;
 import dsim.algorithms.chord.metrics.RingReport;
 import dsim.algorithms.chord.metrics.RingView;
 import dsim.algorithms.chord.metrics.StableBase;
 import dsim.algorithms.chord.node.ChordConfig;
-import dsim.algorithms.chord.node.ChordConfig.Beginning;
 import dsim.algorithms.chord.node.ChordNode;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Request;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.check.Linearizable;
-import java.util.Locale;
 
 /** {@code run: chord}, and clients that store a table or ask for a value. */
 @AlgorithmProvider.Names({"chord", "chord-store", "chord-query"})
@@ -57,6 +56,7 @@ public final class Chord implements AlgorithmProvider {
                         "nodes: {n: {run: chord, count: 7}, c: {run: chord-store, params: {table: 'id,name,position,year'}}}")
                 .transport(config -> config.format().messages())
                 .client()
+                .requests(ClientTasks::new)
                 .narrator(ChordNarration.SENTENCES)
                 .live(
                         "chord-put",
@@ -76,6 +76,7 @@ public final class Chord implements AlgorithmProvider {
                         "nodes: {n: {run: chord, count: 7}, c: {run: chord-query, params: {key: tomfarris/25138611948}}}")
                 .transport(config -> config.format().messages())
                 .client()
+                .requests(ClientTasks::new)
                 .narrator(ChordNarration.SENTENCES)
                 .live(
                         "chord-get",
@@ -117,6 +118,7 @@ public final class Chord implements AlgorithmProvider {
                 .action("get", "asks for a value", KeyArgument.class, of -> new Request(new Action.Get(of.key())))
                 .action("remove", "removes a value", KeyArgument.class, of -> new Request(new Action.Remove(of.key())))
                 .action("leave", "makes a node leave gracefully", new ChordMessage.Leave())
+                .requests(NodeRequests::new)
                 .check(
                         "one-ring",
                         "one cycle; every live member is on it or leads to it",
@@ -162,7 +164,8 @@ public final class Chord implements AlgorithmProvider {
                         "chord-ring",
                         run -> new RingReport(run.config().format().space()))
                 .problem(ChordConfig::problem)
-                .theory(Chord::theory)
+                .sameForAllSeeds(config -> config.placement().sameForAllSeeds())
+                .observedTheory((run, shared) -> shared.of(new Aggregate<>(() -> new ChordTheory(run)))::statements)
                 .narrator(ChordNarration.SENTENCES)
                 .live(
                         "chord",
@@ -175,16 +178,5 @@ public final class Chord implements AlgorithmProvider {
                                 .observer(request -> new LiveMember(request.config())))
                 .revision(3, "a newcomer of a course's dialect does not wait for its own update")
                 .build();
-    }
-
-    private static ImmutableList<String> theory(Deployment<ChordConfig> run) {
-        int members = run.nodes().size() * run.config().virtual();
-        int successors = run.config().successors();
-        return run.config().begin() == Beginning.COMPLETE && members > successors
-                ? ImmutableList.of(String.format(
-                        Locale.ROOT,
-                        "½ · log2 N − ½ · log2 r + 1 = %.2f members are asked for a lookup, the owner counted, if no member fails",
-                        StrictMath.log((double) members / successors) / StrictMath.log(2) / 2 + 1))
-                : ImmutableList.of();
     }
 }

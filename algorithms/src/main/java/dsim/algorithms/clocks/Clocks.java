@@ -6,13 +6,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
-import dsim.algorithm.Deployment;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -23,7 +16,7 @@ public final class Clocks implements AlgorithmProvider {
     private static final String CRISTIAN_EXAMPLE = "nodes: {server: {run: time-server}, c: {run: cristian, count: 3}}";
     private static final String COURSE_EXAMPLE =
             "nodes: {master: {run: berkeley-master}, s: {run: berkeley-slave, count: 3}}";
-    private static final double MILLIS = 1e6;
+
     private static final int CLOCK_PORT = 8011;
     private static final int MASTER_PORT = 8080;
     private static final Aggregate<TrueClocks> CLOCKS = new Aggregate<>(TrueClocks::new);
@@ -62,7 +55,7 @@ public final class Clocks implements AlgorithmProvider {
                         "clocks-within-bound",
                         "each corrected clock is as close to its server's as bound and drift allow",
                         run -> ClockChecks.withinBound(run.config().maxDrift()))
-                .theory(Clocks::cristianTheory)
+                .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration.SENTENCES)
                 .live(
                         "cristian",
@@ -168,23 +161,5 @@ public final class Clocks implements AlgorithmProvider {
                         MILLISECONDS,
                         "mean absolute error of the estimates that clocks were corrected by",
                         EstimateErrors::errors));
-    }
-
-    private static ImmutableList<String> cristianTheory(Deployment<CristianClient.Config> run) {
-        Map<Duration, List<String>> groups = new LinkedHashMap<>();
-        for (Deployment.NodeGroup<CristianClient.Config> group : run.groups()) {
-            groups.computeIfAbsent(group.config().minDelay(), first -> new ArrayList<>())
-                    .add(group.name());
-        }
-        ImmutableList.Builder<String> statements = ImmutableList.builder();
-        groups.forEach((least, names) -> statements.add(String.format(
-                Locale.ROOT,
-                "estimates of %s are off by at most half their round trip minus the least delay of %.3f ms",
-                String.join(", ", names),
-                least.toNanos() / MILLIS)));
-        return statements
-                .add(
-                        "time stamps of two clocks are in their true order if they differ by more than the sum of both bounds")
-                .build();
     }
 }

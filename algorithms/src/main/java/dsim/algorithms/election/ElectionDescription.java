@@ -86,6 +86,7 @@ public final class ElectionDescription {
         Transport<M> datagrams = RecordTransport.datagram(messages);
         Transport<M> streams = RecordTransport.stream(messages);
         return election -> election.action("elect", "reports that the leader does not answer", startElection)
+                .requests(ElectionRequests::new)
                 .transport(config -> options.apply(config).transport() == Transport.Kind.STREAM ? streams : datagrams);
     }
 }

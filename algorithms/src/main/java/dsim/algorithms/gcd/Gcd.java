@@ -120,7 +120,7 @@ public final class Gcd implements AlgorithmProvider {
                 .transport(config -> GroupTransport.peer(config.format()))
                 .deadlines(config ->
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))
-                .theory(GcdTheory::of)
+                .observedTheory(GcdTheory::of)
                 .narrator(GcdNarration::ofElections)
                 .live(
                         "bully",

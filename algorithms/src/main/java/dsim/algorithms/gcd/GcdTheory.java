@@ -3,9 +3,12 @@ package dsim.algorithms.gcd;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ElectionCost.Count;
-import dsim.fault.Fault;
+import dsim.algorithms.election.ElectionHistory;
+import dsim.algorithms.election.ObservedElection;
+import java.util.function.Supplier;
 
 /**
  * Message counts of n members that join one after the other, each when the group has agreed, in closed form. Each holds an election
@@ -20,20 +23,40 @@ public final class GcdTheory {
 
     private GcdTheory() {}
 
-    /** The cost of joining one after the other; empty if anything can fail. */
-    static ImmutableList<String> of(Deployment<GcdBullyConfig> run) {
+    /** The cost of a run whose only elections are those of members that join one after the other. */
+    static Supplier<ImmutableList<String>> of(Deployment<GcdBullyConfig> run, SharedAggregates shared) {
+        ElectionHistory history = ElectionHistory.of(shared, GroupMessage.COUNTED);
         int n = run.nodes().size();
-        if (n < 2
-                || !run.isReliable()
-                || run.has(Fault.class)
-                || run.config().unheard() > 0
-                || run.config().feign()
-                || run.config().format().otherAsking().isPresent()) {
-            return ImmutableList.of();
+        boolean isPlain = run.groups().stream()
+                .map(Deployment.NodeGroup::config)
+                .noneMatch(config -> config.unheard() > 0
+                        || config.feign()
+                        || config.format().otherAsking().isPresent());
+        return () -> n > 1 && isPlain && history.elections().size() == n
+                ? statements(history.elections())
+                : ImmutableList.of();
+    }
+
+    private static ImmutableList<String> statements(ImmutableList<ObservedElection> joins) {
+        int n = joins.size();
+        double asked = 0;
+        for (int k = 1; k <= n; k++) {
+            ObservedElection join = joins.get(k - 1);
+            if (!join.isUndisturbed()
+                    || join.ranking().size() != k
+                    || !join.dead().isEmpty()
+                    || join.cascadeFrom().isEmpty()) {
+                return ImmutableList.of();
+            }
+            double above = k - join.cascadeFrom().getAsInt();
+            asked += above * (above + 1) / 2;
         }
         return ImmutableList.of(
-                n + " nodes join one after the other, each above those before: n(n − 1)/2 = " + ascending(n),
-                n + " nodes join one after the other, each below those before: n(n − 1)(2n + 5)/6 = " + descending(n));
+                n + " nodes join one after the other, the k-th below d others: sum of d(d + 1) + k − 1 = "
+                        + cost(asked, n * (n - 1.0) / 2),
+                "over all orders of the identities, this costs from "
+                        + ElectionCost.text(ascending(n).total().all()) + " (rising, n(n − 1)/2) to "
+                        + ElectionCost.text(descending(n).total().all()) + " (falling, n(n − 1)(2n + 5)/6)");
     }
 
     /**

@@ -63,8 +63,8 @@ public final class Gossip implements AlgorithmProvider {
                 .action("say", "makes a peer originate one more message", new GossipMessage.Say())
                 .with(GossipMetrics.ofNetworks())
                 .with(GossipMetrics.ofLinks())
-                .theory(GossipTheory::of)
                 .revision(2, "with misses: 1, a neighbour that answers before the next request is alive")
+                .observedTheory(GossipTheory::of)
                 .narrator(GossipNarration.SENTENCES)
                 .build();
     }

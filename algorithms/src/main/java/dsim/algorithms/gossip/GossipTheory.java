@@ -1,56 +1,69 @@
 package dsim.algorithms.gossip;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.Aggregate;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.gossip.GossipCourse.Departure;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.algorithms.gossip.protocol.Attachment.Rule;
 import dsim.algorithms.gossip.protocol.Dissemination;
 import dsim.algorithms.gossip.protocol.GossipWorkload;
 import dsim.algorithms.gossip.protocol.PeerConfig;
 import dsim.algorithms.gossip.protocol.SeedConfig;
+import dsim.codec.Transport;
 import dsim.fault.Fault;
 import dsim.network.Link;
 import dsim.network.Loss;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * What theory predicts for a gossip network. Each statement names its conditions, or is left out if the scenario does not meet
+ * What theory predicts for a gossip network. Each statement names its conditions, or is left out if the run does not meet
  * them. The README of this package names the sources.
  *
  * @param peers number of peers
  * @param loss probability that a message is lost, independently of others; empty if it is not the same for the whole run
- * @param hasFullLists whether the seeds return complete lists
- * @param hasCrashes whether peers crash
- * @param hasMessages whether peers originate messages
+ * @param listLimit the most peers that a seed lists
+ * @param hasRequests whether clients make peers originate messages
+ * @param departures what has happened in the run
  */
 record GossipTheory(
         int peers,
         PeerConfig config,
         Optional<Double> loss,
-        boolean hasFullLists,
-        boolean hasCrashes,
-        boolean hasMessages) {
+        int listLimit,
+        boolean hasRequests,
+        ImmutableSet<Departure> departures) {
 
     private static final double NANOS = 1e9;
     private static final double LN2 = StrictMath.log(2);
     private static final int ITERATIONS = 10_000;
 
-    static ImmutableList<String> of(Deployment<PeerConfig> run) {
+    static Supplier<ImmutableList<String>> of(Deployment<PeerConfig> run, SharedAggregates shared) {
+        GossipCourse course = shared.of(new Aggregate<>(() -> new GossipCourse(run.nodes())));
+        return () -> of(run, course.departures());
+    }
+
+    static ImmutableList<String> of(Deployment<PeerConfig> run, ImmutableSet<Departure> departures) {
         boolean isUniform =
                 run.groups().stream().skip(1).allMatch(group -> group.config().equals(run.config()));
         return isUniform
                 ? new GossipTheory(
                                 run.nodes().size(),
                                 run.config(),
-                                loss(run),
+                                departures.contains(Departure.OTHER_DROP) ? Optional.empty() : loss(run),
                                 run.others().stream()
-                                        .noneMatch(other -> other instanceof SeedConfig seed
-                                                && seed.listLimit().isPresent()),
-                                run.has(Fault.Crash.class),
-                                run.config().workload().messages() > 0
-                                        || !run.actions().isEmpty())
+                                        .flatMap(other -> other instanceof SeedConfig seed
+                                                ? seed.listLimit().stream()
+                                                : Stream.empty())
+                                        .reduce(Integer.MAX_VALUE, Math::min),
+                                !run.actions().isEmpty(),
+                                departures)
                         .statements()
                 : ImmutableList.of();
     }
@@ -63,6 +76,8 @@ record GossipTheory(
                         && run.links().size() == 1
                         && link.duplicate() == 0
                         && link.loss() instanceof Loss.Independent loss
+                        && (loss.probability() == 0
+                                || loss.probability() < 1 && run.config().transport() == Transport.Kind.DATAGRAM)
                 ? Optional.of(loss.probability())
                 : Optional.empty();
     }
@@ -70,14 +85,18 @@ record GossipTheory(
     private ImmutableList<String> statements() {
         ImmutableList.Builder<String> statements = ImmutableList.builder();
         overlay().ifPresent(statements::add);
-        if (config.workload().messages() > 0) {
+        if (config.workload().messages() > 0 && !hasRequests) {
             statements.add(workload(config.workload()));
         }
-        if (hasMessages) {
+        if (!hasAny(Departure.NO_MESSAGE_ON_FINAL_OVERLAY, Departure.CRASH, Departure.FALSE_DEATH)) {
             dissemination().ifPresent(statements::add);
         }
         config.detection().livenessEvery().flatMap(this::liveness).ifPresent(statements::add);
         return statements.build();
+    }
+
+    private boolean hasAny(Departure... excluded) {
+        return Stream.of(excluded).anyMatch(departures::contains);
     }
 
     private boolean isLossless() {
@@ -88,7 +107,10 @@ record GossipTheory(
     private Optional<String> overlay() {
         Attachment rule = config.attachment();
         boolean usesDegrees = rule.attach() != Rule.UNIFORM && rule.attach() != Rule.CAPPED_RANDOM;
-        if (!isLossless() || usesDegrees && !hasFullLists) {
+        if (!isLossless()
+                || hasAny(Departure.IRREGULAR_JOINS, Departure.EARLY_CRASH, Departure.FALSE_DEATH)
+                || 2 * config.bootstrap().quorum() <= config.bootstrap().seeds().size()
+                || listLimit < (usesDegrees ? peers : rule.links())) {
             return Optional.empty();
         }
         String shape = switch (rule.attach()) {
@@ -109,7 +131,7 @@ record GossipTheory(
         };
         return Optional.of(text(
                 "%,d peers that join one after the other form an overlay with %s%s",
-                peers, shape, hasCrashes ? ", before any crash" : ""));
+                peers, shape, hasAny(Departure.CRASH) ? ", before any crash" : ""));
     }
 
     /** ⌊N²/4⌋, or ⌊(N − 1)²/4⌋ + 1 if n does not count the newcomer. */
@@ -137,11 +159,12 @@ record GossipTheory(
 
     private Optional<String> dissemination() {
         Dissemination how = config.dissemination();
-        boolean isComplete = config.attachment().attach() == Rule.EVERYBODY && hasFullLists && !hasCrashes;
+        boolean isComplete = config.attachment().attach() == Rule.EVERYBODY && listLimit >= peers;
         return switch (how.spread()) {
             case FLOOD ->
-                onlyIf(isLossless(), "a message costs 2E − (N − 1) copies if all N peers are connected by E links");
-            case FLOOD_BACK -> onlyIf(isLossless(), "a message costs 2E copies if all peers are connected by E links");
+                onlyIf(isLossless(), "a message costs 2E − (N − 1) copies once all N peers are connected by E links");
+            case FLOOD_BACK ->
+                onlyIf(isLossless(), "a message costs 2E copies once all peers are connected by E links");
             case FANOUT -> loss.filter(any -> isComplete).map(lost -> fanout(how.fanout(), lost));
             case PUSH -> {
                 double rounds = StrictMath.log(peers) / LN2 + StrictMath.log(peers);
@@ -189,13 +212,16 @@ record GossipTheory(
         double period = seconds(every);
         double answer = seconds(config.detection().countAfter());
         if (isLossless()) {
-            return Optional.of(text(
-                    "liveness costs 4E messages per %s s; a neighbour detects a crash after %s to %s s, uniformly"
-                            + " distributed, and reports it to q = %d seeds",
-                    number(period),
-                    number((config.detection().misses() - 1) * period + answer),
-                    number(config.detection().misses() * period + answer),
-                    config.bootstrap().quorum()));
+            return onlyIf(
+                    !hasAny(Departure.QUICK_RESTART, Departure.EARLY_CRASH, Departure.FALSE_DEATH),
+                    text(
+                            "liveness costs 4E messages per %s s; a neighbour detects a crash after %s to %s s, uniformly"
+                                    + " distributed, by its clock and less the delay of one request,"
+                                    + " and reports it to q = %d seeds",
+                            number(period),
+                            number((config.detection().misses() - 1) * period + answer),
+                            number(config.detection().misses() * period + answer),
+                            config.bootstrap().quorum()));
         }
         return loss.map(lost -> text(
                 "with %s %% loss, a live neighbour is declared dead after %,.0f liveness requests on average",

@@ -1,18 +1,30 @@
 package dsim.algorithms.raft;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
 import dsim.algorithm.Sentences;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
+import dsim.check.Linearizable;
+import dsim.check.Operation;
+import dsim.codec.RecordTransport;
+import dsim.codec.Transport;
 import java.time.Duration;
 
 /** {@code run: raft}. */
 @AlgorithmProvider.Names("raft")
 public final class Raft implements AlgorithmProvider {
+
+    private static final Aggregate<CurrentLeader> LEADER = new Aggregate<>(CurrentLeader::new);
+
+    @SuppressWarnings("unchecked") // nodes send no other input than a RaftMessage
+    private static final Transport<RaftInput> DATAGRAMS =
+            (Transport<RaftInput>) (Transport<?>) RecordTransport.datagram(RaftMessage.class);
 
     public record Config(
             @Param(value = "how long to wait for a leader, random each time", byDefault = "150ms..300ms", min = "1ms")
@@ -27,7 +39,9 @@ public final class Raft implements AlgorithmProvider {
         public enum Bug {
             NONE,
             /** A node does not persist for whom it has voted. */
-            LOST_VOTE
+            LOST_VOTE,
+            /** A leader answers reads from its own state, although it may have been deposed. */
+            STALE_READ
         }
     }
 
@@ -35,17 +49,32 @@ public final class Raft implements AlgorithmProvider {
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
-        return ImmutableList.of(Algorithm.named("raft", Config.class, RaftMessage.class, RaftNode::new)
+        return ImmutableList.of(Algorithm.named("raft", Config.class, RaftInput.class, RaftNode::new)
                 .summary("a replicated log with an elected leader (Ongaro, Ousterhout 2014)")
                 .assumes("what a node persists survives a crash")
                 .assumes("a majority of the nodes is up and connected; otherwise there is no leader")
+                .revision(2, "a deposed or paused leader does not count as the leader", "has-leader")
+                .revision(3, "a fault of the role leader spares deposed leaders")
+                .transport(config -> DATAGRAMS)
                 .action(
                         "append",
                         "appends a command to the log",
                         Command.class,
                         entry -> new RaftMessage.Append(entry.command()))
-                .role("leader", "the node that a majority has elected", RaftChecks.Leaders::new)
-                .check("has-leader", "one live node leads", run -> new RaftChecks.Leaders())
+                .action("put", "stores a value and replaces an earlier one", RaftInput.Put.class, put -> put)
+                .action("get", "asks for a value", RaftInput.Get.class, get -> get)
+                .requests(RaftRequests::new)
+                .history(Linearizable.Model.MAP)
+                .role("leader", "the leader of the highest term", LEADER)
+                .metric(LEADER.metric(
+                        "raft.leaderless",
+                        MetricDefinition.Unit.SECONDS,
+                        "time without a running leader of the highest term, the first election included",
+                        CurrentLeader::leaderless))
+                .check(
+                        "has-leader",
+                        "the leader of the highest term is running",
+                        (run, shared) -> shared.of(LEADER).exists())
                 .check(
                         "one-leader-per-term",
                         "no two nodes lead in the same term",
@@ -56,6 +85,22 @@ public final class Raft implements AlgorithmProvider {
                         run -> RaftChecks.logsAgree())
                 .narrator(new Sentences()
                         .on(BecameLeader.class, (node, leader) -> node + " leads term " + leader.term())
+                        .on(
+                                RaftObservation.Refused.class,
+                                (node, refused) -> node + " refuses a request: it knows no leader")
+                        .on(
+                                Operation.Write.class,
+                                (node, write) -> node + " begins request " + write.id() + ": put " + write.key() + " = "
+                                        + write.value())
+                        .on(
+                                Operation.Read.class,
+                                (node, read) -> node + " begins request " + read.id() + ": get " + read.key())
+                        .on(
+                                Operation.Done.class,
+                                (node, done) -> node + " answers request " + done.id()
+                                        + done.value()
+                                                .map(value -> ": " + value)
+                                                .orElse(""))
                         .on(
                                 Committed.class,
                                 (node, entry) -> node + " commits entry " + entry.index() + ": " + entry.command()))

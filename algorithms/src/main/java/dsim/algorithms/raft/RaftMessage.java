@@ -3,7 +3,7 @@ package dsim.algorithms.raft;
 import com.google.common.collect.ImmutableList;
 
 /** Messages between Raft nodes. */
-public sealed interface RaftMessage {
+public sealed interface RaftMessage extends RaftInput {
 
     /** A message that belongs to a term. Older terms are over. */
     sealed interface OfTerm extends RaftMessage {

@@ -29,9 +29,9 @@ import java.util.Set;
  *
  * <p>Source: D. Ongaro, J. Ousterhout, <i>In Search of an Understandable Consensus Algorithm</i>, USENIX ATC 2014, figure 2.
  * Departures: a follower forwards commands; a leader sends new entries with its next heartbeat. Left out: changes of the membership,
- * compaction of the log, and answers to clients. Assumptions: crash faults; what a node persists survives.
+ * and compaction of the log. Assumptions: crash faults; what a node persists survives.
  */
-public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
+public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
 
     public enum Timer {
         /** No leader was heard of: time to become one. */
@@ -49,8 +49,9 @@ public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
     }
 
     private final Config config;
-    private final Context<RaftMessage, Timer> context;
+    private final Context<RaftInput, Timer> context;
     private final ImmutableList<Address> others;
+    private final KeyValueStore store;
 
     private long term;
     private Optional<Address> vote = Optional.empty();
@@ -66,9 +67,10 @@ public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
 
     private final Map<Address, Integer> next = new HashMap<>();
 
-    public RaftNode(GroupContext<Config> group, Context<RaftMessage, Timer> context) {
+    public RaftNode(GroupContext<Config> group, Context<RaftInput, Timer> context) {
         this.config = group.config();
         this.context = context;
+        this.store = new KeyValueStore(context);
         this.others = group.allNodes().stream()
                 .filter(node -> !node.equals(context.self()))
                 .collect(ImmutableList.toImmutableList());
@@ -85,7 +87,7 @@ public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
     }
 
     @Override
-    public void onMessage(Address from, RaftMessage message) {
+    public void onMessage(Address from, RaftInput message) {
         if (message instanceof OfTerm other && other.term() > term) {
             follow(other.term());
         }
@@ -99,6 +101,10 @@ public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
             onAppended(from, answer);
         } else if (message instanceof Append request) {
             onAppend(request);
+        } else if (message instanceof RaftInput.Put put) {
+            onPut(put);
+        } else if (message instanceof RaftInput.Get get) {
+            onGet(get);
         } else {
             throw new AssertionError("unhandled: " + message);
         }
@@ -187,6 +193,27 @@ public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
         return 2 * nodes > others.size() + 1;
     }
 
+    // ---- clients
+
+    private void onPut(RaftInput.Put put) {
+        if (leader.isEmpty()) {
+            context.emit(new RaftObservation.Refused());
+        } else {
+            onAppend(new Append(store.begin(put)));
+        }
+    }
+
+    /** A read goes through the log, since only a majority can confirm that the leader still leads. */
+    private void onGet(RaftInput.Get get) {
+        if (leader.isEmpty()) {
+            context.emit(new RaftObservation.Refused());
+        } else if (config.bug() == Config.Bug.STALE_READ && role == Role.LEADER && termOf(committed) == term) {
+            store.apply(store.begin(get));
+        } else {
+            onAppend(new Append(store.begin(get)));
+        }
+    }
+
     // ---- replication
 
     private void onAppend(Append request) {
@@ -260,6 +287,7 @@ public final class RaftNode implements Actor<RaftMessage, RaftNode.Timer> {
             Entry entry = log.get(committed);
             committed++;
             context.emit(new Committed(committed, entry.term(), entry.command()));
+            store.apply(entry.command());
         }
     }
 

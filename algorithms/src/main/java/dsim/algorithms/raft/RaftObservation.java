@@ -17,4 +17,7 @@ sealed interface RaftObservation extends Observation {
      * @param index from 1
      */
     record Committed(int index, long term, String command) implements RaftObservation {}
+
+    /** The node refuses a client's {@code put} or {@code get}, since it knows no leader. */
+    record Refused() implements RaftObservation {}
 }

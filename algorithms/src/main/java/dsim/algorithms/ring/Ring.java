@@ -61,7 +61,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .assumes("the network is not partitioned: each side elects a leader")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
-                .theory(RingTheory::of)
+                .observedTheory(RingTheory::of)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))
                 .build());
     }

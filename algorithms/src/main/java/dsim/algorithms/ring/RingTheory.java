@@ -2,15 +2,26 @@ package dsim.algorithms.ring;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ElectionCost.Count;
+import dsim.algorithms.election.ElectionHistory;
+import dsim.algorithms.election.ElectionHistory.Prediction;
+import dsim.algorithms.election.ObservedElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.algorithms.election.study.ElectionTrial;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.algorithms.election.study.ElectionTrial.Situation;
-import dsim.fault.Fault;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Message counts of elections on the textbook ring, in closed form. No message is lost and no node crashes meanwhile. An election
@@ -56,16 +67,50 @@ public final class RingTheory {
         return trials.build();
     }
 
-    /** The cost of one election in a run; empty if messages can be lost. */
-    static ImmutableList<String> of(Deployment<Ring.Config> run) {
+    /** The cost of the elections of a run in which no live node was skipped, and no lap was left over or unfinished. */
+    static Supplier<ImmutableList<String>> of(Deployment<Ring.Config> run, SharedAggregates shared) {
+        ElectionHistory history = ElectionHistory.of(shared, RingMessage.COUNTED);
+        List<Duration> timeouts =
+                Lists.transform(run.groups(), group -> group.config().answerWithin());
         int n = run.nodes().size();
-        if (!run.isReliable()) {
-            return ImmutableList.of();
+        return () -> {
+            Set<ObservedElection> regular = regular(history, Collections.min(timeouts), Collections.max(timeouts));
+            return history.statements(
+                    n,
+                    election -> Optional.of(election).filter(regular::contains).map(each -> predict(n, each)));
+        };
+    }
+
+    /** Of several laps, one may still wait for a dead node when all nodes agree. */
+    private static Set<ObservedElection> regular(
+            ElectionHistory history, Duration shortestTimeout, Duration longestTimeout) {
+        Set<ObservedElection> regular = new HashSet<>();
+        boolean isAtRest = true;
+        for (ObservedElection election : history.elections()) {
+            boolean isSilent = election.silence().compareTo(longestTimeout) > 0;
+            boolean isRegular = isAtRest
+                    && election.isUndisturbed()
+                    && election.held() == election.starters()
+                    && election.longestDelay().multipliedBy(2).compareTo(shortestTimeout) < 0
+                    && (isSilent || election.held() == 1 || election.dead().isEmpty());
+            if (isRegular) {
+                regular.add(election);
+            }
+            isAtRest = isRegular || isSilent;
         }
-        return ImmutableList.of(
-                n > 1 && run.has(Fault.Crash.class)
-                        ? "one election, one of n = " + n + " nodes dead: 2(n − 1) + 1 = " + elections(1, n - 1, 1)
-                        : "one election, all n = " + n + " nodes alive: 2n = " + elections(1, n, 0));
+        return regular;
+    }
+
+    private static Prediction predict(int n, ObservedElection election) {
+        int dead = election.dead().size();
+        int starters = election.starters();
+        String nodes = dead == 0 ? "all n = " + n + " nodes alive" : "f = " + dead + " of n = " + n + " nodes dead";
+        String laps = dead == 0 ? "2n" : "2n − f";
+        return new Prediction(
+                starters == 1
+                        ? "one starter, " + nodes + ": " + laps
+                        : "k = " + starters + " starters, " + nodes + ": k(" + laps + ")",
+                elections(starters, n - dead, dead));
     }
 
     /**

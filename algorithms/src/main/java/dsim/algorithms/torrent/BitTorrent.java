@@ -103,7 +103,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         "no-piece-lost",
                         "every piece is stored by a peer that is present",
                         run -> new NoPieceLost(Distribution.ofSwarm(run)))
-                .theory(SwarmTheory::ofSwarm)
+                .observedTheory((run, shared) -> SwarmTheory.ofSwarm(run, shared.of(DOWNLOADS)))
                 .build();
     }
 
@@ -114,7 +114,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .with(transfer -> measured(transfer, "clients", Distribution::ofServer))
-                .theory(SwarmTheory::ofServer)
+                .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))
                 .build();
     }
 

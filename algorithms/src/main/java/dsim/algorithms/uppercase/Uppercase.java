@@ -80,6 +80,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .example("nodes: {server: {run: uppercase-server}, client: {run: uppercase-client}}")
                 .transport(config -> config.transport().transport())
                 .client()
+                .requests(TextRequests::new)
                 .check("answered", "every client has an answer", run -> new Answers())
                 .narrator(SENTENCES)
                 .live(

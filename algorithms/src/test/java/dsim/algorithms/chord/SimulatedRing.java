@@ -12,6 +12,7 @@ import dsim.algorithms.chord.node.ChordConfig.Lookups;
 import dsim.algorithms.chord.node.ChordConfig.Rules;
 import dsim.algorithms.chord.node.ChordNode;
 import dsim.algorithms.chord.node.ChordNode.Timer;
+import dsim.algorithms.chord.node.Placement;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.wire.Dialect;
@@ -68,6 +69,8 @@ final class SimulatedRing {
                 Optional.empty(),
                 SECOND,
                 new WireFormat(Dialect.DSIM, OptionalInt.of(bits), Optional.empty(), Transport.Kind.DATAGRAM),
+                new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
+                ChordConfig.Refresh.IN_TURN,
                 ChordConfig.Bug.NONE);
         ActorFactory<ChordMessage, Timer> factory =
                 ChordNode.factory(new GroupContext<>("n", config, ImmutableMap.of("n", nodes), ImmutableMap.of()));

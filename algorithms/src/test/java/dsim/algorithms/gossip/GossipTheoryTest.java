@@ -3,6 +3,7 @@ package dsim.algorithms.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.ClientAction;
@@ -40,20 +41,24 @@ class GossipTheoryTest {
                 .with(Classroom.attachment(rule))
                 .with(Classroom.dissemination(spread, 3));
         Fault.Lose cut = new Fault.Lose(ALL, ALL, true, 0.5);
-        return GossipTheory.of(new Deployment<>(
-                ImmutableList.of(new NodeGroup<>(
-                        "p", classroom.config(), PEERS, true, Bandwidth.unlimited(), Bandwidth.unlimited())),
-                ImmutableList.of(new ClientAction(Duration.ofMinutes(1), new GossipMessage.Say(), PEERS.subList(0, 1))),
-                new FaultSchedule(
-                        isCut
-                                ? ImmutableList.of(new FaultSchedule.Entry(
-                                        Duration.ZERO, Optional.of(Duration.ofDays(1)), cut, false, "loss"))
-                                : ImmutableList.of()),
-                ImmutableList.of(Link.of(Latency.constant(Duration.ofMillis(1))).withLoss(Loss.independent(loss))),
-                ImmutableList.of(new SeedConfig(
-                        Optional.of(listLimit).filter(limit -> limit > 0),
-                        Duration.ofSeconds(5),
-                        Transport.Kind.DATAGRAM))));
+        return GossipTheory.of(
+                new Deployment<>(
+                        ImmutableList.of(new NodeGroup<>(
+                                "p", classroom.config(), PEERS, true, Bandwidth.unlimited(), Bandwidth.unlimited())),
+                        ImmutableList.of(
+                                new ClientAction(Duration.ofMinutes(1), new GossipMessage.Say(), PEERS.subList(0, 1))),
+                        new FaultSchedule(
+                                isCut
+                                        ? ImmutableList.of(new FaultSchedule.Entry(
+                                                Duration.ZERO, Optional.of(Duration.ofDays(1)), cut, false, "loss"))
+                                        : ImmutableList.of()),
+                        ImmutableList.of(
+                                Link.of(Latency.constant(Duration.ofMillis(1))).withLoss(Loss.independent(loss))),
+                        ImmutableList.of(new SeedConfig(
+                                Optional.of(listLimit).filter(limit -> limit > 0),
+                                Duration.ofSeconds(5),
+                                Transport.Kind.DATAGRAM))),
+                ImmutableSet.of());
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import dsim.scenarios.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A scenario as written, without defaults, for editing by programs. Immutable: an edit returns a new draft. */
@@ -88,6 +89,22 @@ public final class ScenarioDraft {
                 .withList(
                         "expect",
                         list("expect").stream().map(ScenarioDraft::whenCalm).toList());
+    }
+
+    /**
+     * Lists the requests that the seed of a scenario draws, in place of their patterns.
+     *
+     * @param scenario as this draft describes it
+     */
+    public ScenarioDraft withDrawnRequests(Scenario scenario) {
+        ImmutableList<Tree> entries = list("workload");
+        Stream<Tree> written = IntStream.range(0, entries.size())
+                .filter(i -> !scenario.workload().get(i).isPattern())
+                .mapToObj(entries::get);
+        return withList(
+                "workload",
+                Stream.concat(written, scenario.drawRequests().stream().map(drawn -> value(drawn.yaml())))
+                        .toList());
     }
 
     private static Tree whenCalm(Tree expectation) {

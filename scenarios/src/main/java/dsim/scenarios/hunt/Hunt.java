@@ -1,7 +1,11 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import com.google.common.primitives.ImmutableLongArray;
+import dsim.check.ClientRequest;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
@@ -9,12 +13,14 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.study.RunExecutor;
 import dsim.scenarios.study.WorkerPool;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Runs of a scenario with consecutive seeds.
@@ -32,8 +38,14 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
      * @param runs how many seeds were run, from the first on
      * @param vacuous how many runs passed, but a fault had no effect
      * @param failures by the index of the seed, from 0
+     * @param requests the client requests of all runs, by their outcomes
      */
-    public record Result(Hunt hunt, long runs, long vacuous, ImmutableSortedMap<Long, Failure> failures) {
+    public record Result(
+            Hunt hunt,
+            long runs,
+            long vacuous,
+            ImmutableSortedMap<Long, Failure> failures,
+            ImmutableMap<ClientRequest.Outcome, Long> requests) {
 
         public Optional<Seed> firstFailing() {
             return failures.isEmpty() ? Optional.empty() : Optional.of(hunt.seed(failures.firstKey()));
@@ -44,11 +56,17 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
      * A finished run.
      *
      * @param failed the first check that failed, if any
+     * @param requests the numbers of client requests, in the order of their outcomes
      */
-    private record Run(Status outcome, ImmutableList<Failure> failed) implements Serializable {
+    private record Run(Status outcome, ImmutableList<Failure> failed, ImmutableLongArray requests)
+            implements Serializable {
 
         static Run of(RunResult result) {
-            return new Run(result.outcome(), Failure.of(result).stream().collect(ImmutableList.toImmutableList()));
+            return new Run(
+                    result.outcome(),
+                    Failure.of(result).stream().collect(ImmutableList.toImmutableList()),
+                    ImmutableLongArray.copyOf(
+                            Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)));
         }
     }
 
@@ -92,7 +110,12 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
                 runs.headMap(end).values().stream()
                         .filter(run -> run.outcome() == Status.VACUOUS)
                         .count(),
-                ImmutableSortedMap.copyOf(failures.headMap(end)));
+                ImmutableSortedMap.copyOf(failures.headMap(end)),
+                Maps.toMap(
+                        List.of(ClientRequest.Outcome.values()),
+                        outcome -> runs.headMap(end).values().stream()
+                                .mapToLong(run -> run.requests().get(outcome.ordinal()))
+                                .sum()));
     }
 
     /** The next indexes. Batches grow at first, since the search may end soon. */

@@ -109,6 +109,14 @@ public final class HuntReport {
                         new Facts.Fact("seeds", "", result.runs()),
                         new Facts.Fact("failed", "", result.failures().size()),
                         new Facts.Fact("vacuous", "", result.vacuous()))));
+        if (result.requests().values().stream().anyMatch(count -> count > 0)) {
+            all.add(new Facts(
+                    "requests",
+                    "Client requests of all runs",
+                    result.requests().entrySet().stream()
+                            .map(count -> Facts.fact(count.getKey().toString(), count.getValue()))
+                            .collect(ImmutableList.toImmutableList())));
+        }
         if (!result.failures().isEmpty()) {
             all.add(failures());
         }

@@ -90,13 +90,14 @@ public final class Shrinker {
     }
 
     /**
-     * The scenario of one seed with its random faults listed, so that it fails by itself.
+     * The scenario of one seed with its random faults and requests listed, so that it fails by itself.
      *
      * @param draft of a scenario that fails with the seed
      */
     public static Failing explicit(ScenarioDraft draft, Seed seed) {
         Scenario scenario = draft.compile().orElseThrow().withSeed(seed);
-        ScenarioDraft explicit = draft.with("seed", seed.toString()).withDrawnFaults(scenario);
+        ScenarioDraft explicit =
+                draft.with("seed", seed.toString()).withDrawnFaults(scenario).withDrawnRequests(scenario);
         for (String key : ImmutableList.of("scenario", "question", "expected", "measure", "sweep")) {
             explicit = explicit.with(key, "");
         }

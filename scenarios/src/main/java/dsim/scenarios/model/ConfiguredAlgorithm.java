@@ -9,6 +9,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.GroupContext;
 import dsim.codec.Deadlines;
 import dsim.codec.Transport;
+import dsim.random.Seed;
 import java.util.Optional;
 
 /** An algorithm with the configuration of a group. */
@@ -26,6 +27,15 @@ public record ConfiguredAlgorithm<C extends Record, M, T>(Algorithm<C, M, T> alg
             ImmutableMap<String, ImmutableList<Address>> groups,
             ImmutableMap<Address, Object> identities) {
         return algorithm.actor(new GroupContext<>(group, config, groups, identities));
+    }
+
+    /** As {@link #actor(String, ImmutableMap, ImmutableMap)}, in a run with this seed. */
+    public ActorFactory<M, T> actor(
+            Seed seed,
+            String group,
+            ImmutableMap<String, ImmutableList<Address>> groups,
+            ImmutableMap<Address, Object> identities) {
+        return algorithm.actor(new GroupContext<>(group, config, groups, identities, seed));
     }
 
     /** The transport of the messages. */

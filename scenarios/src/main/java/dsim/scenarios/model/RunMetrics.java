@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.MetricDefinition.Unit;
+import dsim.check.ClientRequest;
 import dsim.check.Measurement;
 import dsim.check.MessageCounts;
 import java.util.function.ToLongFunction;
@@ -13,7 +14,7 @@ public final class RunMetrics {
 
     private static final Aggregate<MessageCounts> COUNTS = new Aggregate<>(MessageCounts::new);
 
-    /** All metrics. They read one shared {@link MessageCounts}, which receives the events. */
+    /** All metrics. They read shared aggregates, which receive the events. */
     public static final ImmutableList<MetricDefinition> ALL = ImmutableList.of(
             count("messages.sent", "messages sent, including those to nodes that are down", MessageCounts::sent),
             count("messages.delivered", "copies delivered", MessageCounts::delivered),
@@ -37,11 +38,23 @@ public final class RunMetrics {
                     counts -> Measurement.of(1, (double) counts.bytes())),
             COUNTS.metric("messages.by-type", Unit.COUNT, "messages sent, by type", MessageCounts::sentByType),
             COUNTS.metric("dropped.by-reason", Unit.COUNT, "copies dropped, by reason", MessageCounts::droppedByReason),
+            requests(ClientRequest.Outcome.DONE, "client requests that were carried out"),
+            requests(ClientRequest.Outcome.REFUSED, "client requests that were turned down, or whose node was down"),
+            requests(ClientRequest.Outcome.UNANSWERED, "client requests that may or may not have taken effect"),
             count("timers.fired", "timers fired", MessageCounts::timersFired));
 
     private RunMetrics() {}
 
     private static MetricDefinition count(String name, String doc, ToLongFunction<MessageCounts> count) {
         return COUNTS.metric(name, Unit.COUNT, doc, counts -> Measurement.of(1, (double) count.applyAsLong(counts)));
+    }
+
+    /** The name of the metric that counts the requests with an outcome. */
+    public static String nameOf(ClientRequest.Outcome outcome) {
+        return "requests." + outcome;
+    }
+
+    private static MetricDefinition requests(ClientRequest.Outcome outcome, String doc) {
+        return Aggregate.REQUESTS.metric(nameOf(outcome), Unit.COUNT, doc, requests -> requests.count(outcome));
     }
 }

@@ -12,12 +12,17 @@ import dsim.check.Trigger;
 import dsim.fault.FaultSchedule;
 import dsim.network.Link;
 import dsim.random.Seed;
+import dsim.random.StreamKey;
 import dsim.scenarios.python.PythonConfig;
 import dsim.sim.TieBreaking;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -168,6 +173,33 @@ public record Scenario(
                         workload,
                         claims.stream().map(Scenario::whenCalm).collect(ImmutableList.toImmutableList())))
                 .orElse(this);
+    }
+
+    /** This scenario with the requests of its seed, behind the written ones, in place of the patterns of its workload. */
+    public Scenario withDrawnRequests() {
+        return withWorkload(Stream.concat(
+                        workload.stream().filter(action -> !action.isPattern()),
+                        drawRequests().stream().map(PlannedAction.Drawn::action))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    /** The requests that the patterns of the workload give for this seed, sorted by time. Each pattern has its own stream. */
+    public ImmutableList<PlannedAction.Drawn> drawRequests() {
+        List<PlannedAction> patterns =
+                workload.stream().filter(PlannedAction::isPattern).toList();
+        List<PlannedAction.Drawn> drawn = new ArrayList<>();
+        AtomicLong unique = new AtomicLong();
+        for (int i = 0; i < patterns.size(); i++) {
+            PlannedAction pattern = patterns.get(i);
+            drawn.addAll(pattern.generator()
+                    .orElseThrow()
+                    .draw(pattern, StreamKey.of(seed, "workload").with(i), unique::incrementAndGet));
+        }
+        stop.at()
+                .ifPresent(
+                        end -> drawn.removeIf(request -> request.action().at().compareTo(end) > 0));
+        return ImmutableList.sortedCopyOf(
+                Comparator.comparing(request -> request.action().at()), drawn);
     }
 
     private Scenario with(

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
+import dsim.random.Seed;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -71,13 +72,18 @@ final class HostPlans {
 
     /** The factory of a group's actors, which know themselves and each other by the addresses of the plans. */
     static <M, T> ActorFactory<M, T> actor(
-            ConfiguredAlgorithm<?, M, T> program, Group group, NodeTable table, ImmutableMap<Address, HostPlan> plans) {
+            Seed seed,
+            ConfiguredAlgorithm<?, M, T> program,
+            Group group,
+            NodeTable table,
+            ImmutableMap<Address, HostPlan> plans) {
         if (plans.isEmpty()) {
-            return program.actor(group.name(), table.groupsLike(group), table.identities());
+            return program.actor(seed, group.name(), table.groupsLike(group), table.identities());
         }
         UnaryOperator<Address> known =
                 node -> Objects.requireNonNull(plans.get(node)).self();
         return program.actor(
+                seed,
                 group.name(),
                 ImmutableMap.copyOf(Maps.transformValues(
                         table.groupsLike(group),

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition;
@@ -24,6 +25,7 @@ import dsim.check.Metric;
 import dsim.check.ReportObserver;
 import dsim.check.RoleTracker;
 import dsim.check.Verdict;
+import dsim.document.Section;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Check;
@@ -41,6 +43,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Evaluates the checks and metrics of one run, simulated or live. Nodes are identified by their simulated addresses.
@@ -63,6 +67,9 @@ public final class RunEvaluator {
     private final SharedAggregates views = new SharedAggregates();
     private final Map<String, ReportObserver> observers = new LinkedHashMap<>();
 
+    private final List<Supplier<ImmutableList<String>>> theories = new ArrayList<>();
+    private final RequestReport requests;
+
     private record Gauge(MetricDefinition.Unit unit, Metric metric) {}
 
     /** Creates the evaluator of a run that has not started. */
@@ -80,6 +87,7 @@ public final class RunEvaluator {
         this.hasReport = hasReport;
         this.digest = hasReport ? new Digest() : Digest.withoutCheckpoints();
         sinks.add(digest);
+        this.requests = new RequestReport(scenario, views.of(Aggregate.REQUESTS));
         measure();
         scenario.claims().forEach(this::expect);
         this.roles = trackers();
@@ -124,6 +132,7 @@ public final class RunEvaluator {
         }
         for (Algorithm<?, ?, ?> algorithm : reported()) {
             reportObservers(algorithm).forEach(observers::putIfAbsent);
+            theories.add(theory(algorithm));
         }
         sinks.addAll(observers.values());
     }
@@ -226,6 +235,7 @@ public final class RunEvaluator {
      * @param abort why the run ended early, if it did
      */
     public RunResult result(long endNanos, FaultReport ledger, int firstRandomFault, Optional<Abort> abort) {
+        sinks.forEach(sink -> sink.onEndOfRun(endNanos));
         ImmutableList.Builder<Verdict> all = ImmutableList.builder();
         expectations.forEach(expectation -> all.add(expectation.verdict(endNanos)));
         abort.map(Abort::verdict).ifPresent(all::add);
@@ -241,14 +251,23 @@ public final class RunEvaluator {
                 ledger,
                 measured,
                 changes.stream().flatMap(each -> each.changes().stream()).collect(ImmutableList.toImmutableList()),
-                observers.values().stream()
-                        .flatMap(observer -> observer.sections().stream())
-                        .collect(ImmutableList.toImmutableList()),
-                reported().stream()
-                        .flatMap(algorithm -> theory(algorithm).stream())
-                        .collect(ImmutableList.toImmutableList()),
-                hasReport ? Warnings.of(scenario, verdicts, measured) : ImmutableList.of(),
+                hasReport ? sections() : ImmutableList.of(),
+                theories.stream().flatMap(theory -> theory.get().stream()).collect(ImmutableList.toImmutableList()),
+                hasReport ? warnings(verdicts, measured) : ImmutableList.of(),
                 abort.flatMap(Abort::thrown));
+    }
+
+    private ImmutableList<Section> sections() {
+        return Stream.concat(
+                        requests.table().stream(),
+                        observers.values().stream().flatMap(observer -> observer.sections().stream()))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private ImmutableList<String> warnings(
+            ImmutableList<Verdict> verdicts, ImmutableSortedMap<String, Measured> measured) {
+        return Stream.concat(Warnings.of(scenario, verdicts, measured).stream(), requests.warning().stream())
+                .collect(ImmutableList.toImmutableList());
     }
 
     /** The algorithms that contribute to a report. */
@@ -260,8 +279,8 @@ public final class RunEvaluator {
         return algorithm.reportObservers(deployment(algorithm), views);
     }
 
-    private <C extends Record> ImmutableList<String> theory(Algorithm<C, ?, ?> algorithm) {
-        return algorithm.theory(deployment(algorithm));
+    private <C extends Record> Supplier<ImmutableList<String>> theory(Algorithm<C, ?, ?> algorithm) {
+        return algorithm.theory(deployment(algorithm), views);
     }
 
     private static Status outcome(ImmutableList<Verdict> verdicts, boolean isVacuous) {

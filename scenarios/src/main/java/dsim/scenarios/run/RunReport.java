@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.check.ClientRequest;
+import dsim.check.Requests;
 import dsim.check.Verdict;
 import dsim.document.Chart;
 import dsim.document.Column;
@@ -30,6 +32,7 @@ import dsim.scenarios.python.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +55,9 @@ public final class RunReport {
             "messages.duplicated",
             "messages.in-flight",
             "messages.surplus",
+            "requests.done",
+            "requests.refused",
+            "requests.unanswered",
             "dropped.by-reason",
             "timers.fired");
 
@@ -366,6 +372,9 @@ public final class RunReport {
     private Facts metrics() {
         ImmutableList.Builder<Fact> metrics = ImmutableList.builder();
         metrics.add(new Fact("", "messages", sentence()));
+        if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
+            metrics.add(new Fact("", "requests", Requests.summary(result::requests)));
+        }
         result.metrics().forEach((name, measured) -> {
             boolean isUnknown = world == World.LIVE && measured.samples() == 0; // only a simulation could tell
             metrics.add(new Fact(name, IN_SENTENCE.contains(name) || isUnknown ? "" : name, value(measured)));

@@ -2,10 +2,12 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import dsim.check.ClientRequest;
 import dsim.check.Verdict;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
+import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.Digest;
 import java.util.Optional;
@@ -41,6 +43,12 @@ public record RunResult(
         ImmutableList<String> theory,
         ImmutableList<String> warnings,
         Optional<Throwable> thrown) {
+
+    /** The number of client requests with an outcome. */
+    public long requests(ClientRequest.Outcome withOutcome) {
+        Measured count = metrics.get(RunMetrics.nameOf(withOutcome));
+        return count == null ? 0 : (long) count.value().orElse(0);
+    }
 
     /** The number of events: those of the digest, and the lines of the event log. */
     public long events() {

@@ -40,7 +40,7 @@ public final class ScenarioRun {
     private final RunEvaluator evaluator;
 
     private ScenarioRun(Scenario written, boolean hasReport, TraceSink... listeners) {
-        this.scenario = written.withDrawnFaults();
+        this.scenario = written.withDrawnFaults().withDrawnRequests();
         this.firstRandomFault = written.faults().entries().size();
         NodeTable table = NodeTable.of(scenario);
         this.plan = Simulation.with(scenario.seed())
@@ -82,7 +82,7 @@ public final class ScenarioRun {
 
     private <M, T> void join(
             NodeTable table, ImmutableMap<Address, HostPlan> hosts, Group group, ConfiguredAlgorithm<?, M, T> program) {
-        ActorFactory<M, T> role = HostPlans.actor(program, group, table, hosts);
+        ActorFactory<M, T> role = HostPlans.actor(scenario.seed(), program, group, table, hosts);
         Transport<M> wire = program.transport();
         ImmutableList<Address> nodes = table.of(group);
         int[] places = group.places();

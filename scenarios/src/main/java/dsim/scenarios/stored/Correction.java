@@ -18,10 +18,15 @@ public record Correction(String owner, Revision revision) {
     private static final String DSIM = "dsim";
 
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
-    private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(new Revision(
-            2,
-            "messages that are lost with a connection count as dropped, refused client requests do not",
-            ImmutableSet.of("messages.dropped", "dropped.by-reason")));
+    private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
+            new Revision(
+                    2,
+                    "messages that are lost with a connection count as dropped, refused client requests do not",
+                    ImmutableSet.of("messages.dropped", "dropped.by-reason")),
+            new Revision(
+                    3,
+                    "unanswered operations that no read has seen do not leave a history undecided",
+                    ImmutableSet.of("linearizable")));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

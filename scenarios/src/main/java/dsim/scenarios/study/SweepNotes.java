@@ -3,11 +3,15 @@ package dsim.scenarios.study;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
+import dsim.check.ClientRequest;
+import dsim.check.Requests;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.reports.stats.MeanInterval;
+import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.study.SweepReport.Point;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Says how the intervals of a sweep were computed, and what its means do not show. */
 final class SweepNotes {
@@ -44,6 +48,24 @@ final class SweepNotes {
                         + Numbers.counted(wide, "point") + ".");
             }
         });
+        plan.points().stream()
+                .flatMap(point -> point.scenario().groups().stream())
+                .flatMap(group ->
+                        group.algorithm().sameForAllSeeds(group.program().config()).stream())
+                .distinct()
+                .forEach(notes::add);
+        if (Stream.of(ClientRequest.Outcome.values()).anyMatch(outcome -> requests(points, outcome) > 0)) {
+            notes.add("Client requests of all runs: " + Requests.summary(outcome -> requests(points, outcome)) + ".");
+        }
         return new Paragraphs("notes", "Notes", notes.build());
+    }
+
+    private static long requests(List<Point> points, ClientRequest.Outcome outcome) {
+        return points.stream()
+                .flatMap(point -> point.runs().stream())
+                .mapToLong(run -> run.metrics()
+                        .getOrDefault(RunMetrics.nameOf(outcome), 0.0)
+                        .longValue())
+                .sum();
     }
 }

@@ -77,7 +77,7 @@ class ElectionsAcrossGroupsTest {
     void haveOneExpectedCost() {
         RunResult result = run("stop: {at: 1s}\nnodes: {p: {run: bully, count: 5}, q: {run: bully, count: 2}}\n");
 
-        assertEquals(2, result.theory().size());
+        assertEquals(1, result.theory().size());
         assertTrue(result.theory().get(0).contains("n = 7"), result.theory().get(0));
     }
 

@@ -45,6 +45,7 @@ class KnownBugsTest {
         "cristian-bug-late-answer, c, 21",
         "gossip-bug-forgets-first, peer, 21",
         "raft-bug-lost-vote, n, 689",
+        "raft-bug-stale-read, n, 3",
         "ring-bug-no-skip, p late, 5",
     })
     void areFoundAndShrunk(String scenario, String groups, long seed) {

@@ -89,6 +89,9 @@ class RunReportTest {
                         "messages.in-flight",
                         "messages.sent",
                         "messages.surplus",
+                        "requests.done",
+                        "requests.refused",
+                        "requests.unanswered",
                         "timers.fired"),
                 ImmutableList.copyOf(metrics.keySet()));
         Map<?, ?> election = (Map<?, ?>) Objects.requireNonNull(metrics.get("election.messages"));

@@ -50,6 +50,10 @@ public record ChordConfig(
         Duration absence,
 
         WireFormat format,
+        Placement placement,
+
+        @Param(value = "which finger a repair refreshes", byDefault = "in-turn")
+        Refresh refresh,
 
         @Param(value = "a known bug, as an exercise", byDefault = "none")
         Bug bug) {
@@ -65,6 +69,13 @@ public record ChordConfig(
         EMPTY,
         /** All nodes of the scenario are members with correct tables. */
         COMPLETE
+    }
+
+    public enum Refresh {
+        /** One after the other. */
+        IN_TURN,
+        /** A random one, so that a finger is on average twice as old. */
+        RANDOM
     }
 
     public enum Lookups {
@@ -89,7 +100,7 @@ public record ChordConfig(
         return begin == Beginning.COMPLETE && rules == Rules.CORRECTED && members > 1 && members <= successors
                 ? Optional.of("a ring that begins complete needs successors + 1 members or more: with " + members
                         + " of them, set successors to " + (members - 1) + " at most")
-                : Optional.empty();
+                : placement.problem(format, members);
     }
 
     /** Whether nodes follow {@link Rules#CLASSROOM}. Published nodes of the course do. */

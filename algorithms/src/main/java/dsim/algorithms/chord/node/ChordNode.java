@@ -1,6 +1,7 @@
 package dsim.algorithms.chord.node;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
@@ -23,6 +24,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A Chord node: one member of the ring, or several virtual ones, and the requests of clients. */
@@ -65,6 +67,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             ChordConfig config,
             ImmutableList<Address> nodes,
             ImmutableList<Peer> ring,
+            ImmutableList<Peer> own,
             Context<ChordMessage, Timer> context) {
         this.config = config;
         this.context = context;
@@ -73,11 +76,11 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         this.ring = ring;
         this.space = config.format().space();
         this.calls = new Calls(context, config.answerWithin(), false, this::onRequest);
-        this.members = members(context.self().toString());
+        this.members = members(own);
     }
 
-    private ImmutableList<Member> members(String name) {
-        return peers(space, config, context.self(), name).stream()
+    private ImmutableList<Member> members(ImmutableList<Peer> own) {
+        return own.stream()
                 .map(self -> new Member(self, space, config, context, calls))
                 .collect(ImmutableList.toImmutableList());
     }
@@ -85,15 +88,26 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     public static ActorFactory<ChordMessage, Timer> factory(GroupContext<ChordConfig> group) {
         ChordConfig config = group.config();
         IdSpace space = config.format().space();
+        ImmutableListMultimap<Address, Peer> placed =
+                config.placement().members(group.allNodes(), config.virtual(), space, group.seed());
+        Function<Address, ImmutableList<Peer>> own =
+                node -> placed.containsKey(node) ? placed.get(node) : peers(space, config, node, node.toString());
         ImmutableList<Peer> ring = config.begin() == Beginning.EMPTY
                 ? ImmutableList.of()
                 : group.allNodes().stream()
-                        .flatMap(node -> peers(space, config, node, node.toString()).stream())
+                        .flatMap(node -> own.apply(node).stream())
                         .sorted(Comparator.comparing(Peer::id))
                         .collect(ImmutableList.toImmutableList());
         return config.isClassroom()
-                ? context -> new ClassroomNode(config, group.allNodes(), ring, context)
-                : context -> new ChordNode(config, group.allNodes(), ring, context);
+                ? context -> new ClassroomNode(
+                        config,
+                        group.allNodes(),
+                        ring,
+                        placed.isEmpty()
+                                ? config.format().peer(context.self())
+                                : own.apply(context.self()).get(0),
+                        context)
+                : context -> new ChordNode(config, group.allNodes(), ring, own.apply(context.self()), context);
     }
 
     /** A node is identified by its address, its virtual members by the address and a number. */
@@ -196,7 +210,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     private void perform(Action action, Consumer<Performed> onAnswer) {
-        new ClientRequests(space, calls, members.get(0).self, this::search)
+        new ClientRequests(space, calls, members.get(0).self, this::search, config.placement()::idOf)
                 .perform(action, history.begin(action, onAnswer));
     }
 
@@ -241,7 +255,9 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             fail();
         } else if (timer instanceof Timer.Return) {
             sessions++;
-            members = members(context.self() + "#" + sessions);
+            boolean isRandom = config.placement().identifiers() == Placement.Identifiers.RANDOM;
+            long suffix = isRandom ? context.random("identifiers").nextLong() : sessions;
+            members = members(peers(space, config, context.self(), context.self() + "#" + suffix));
             onStart();
         }
     }

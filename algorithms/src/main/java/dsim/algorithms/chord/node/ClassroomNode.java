@@ -71,6 +71,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
             ChordConfig config,
             ImmutableList<Address> nodes,
             ImmutableList<Peer> ring,
+            Peer self,
             Context<ChordMessage, Timer> context) {
         this.config = config;
         this.nodes = nodes;
@@ -83,7 +84,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
                 config.answerWithin().multipliedBy(PATIENCE),
                 config.format().isOfCourse(),
                 (request, onAnswer, onSilence) -> onRequest(request.body(), onAnswer, onSilence));
-        this.self = config.format().peer(context.self());
+        this.self = self;
         this.fingers = new Peer[space.bits()];
         Arrays.fill(fingers, self);
         this.predecessor = self;
@@ -348,7 +349,8 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
     }
 
     private void perform(Action action, Consumer<Body.Performed> onAnswer) {
-        new ClientRequests(space, calls, self, this::search).perform(action, history.begin(action, onAnswer));
+        new ClientRequests(space, calls, self, this::search, config.placement()::idOf)
+                .perform(action, history.begin(action, onAnswer));
     }
 
     // ---- entries

@@ -13,6 +13,7 @@ import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Carries out the requests of clients: finds the owner of a key, and asks it. */
 public final class ClientRequests {
@@ -27,12 +28,21 @@ public final class ClientRequests {
     private final Peer self;
     private final Lookup lookup;
 
+    /** The identifier of a key, where it is not the hash. */
+    private final Function<String, Optional<BigInteger>> givenId;
+
     /**
      * Creates the part of a node or a client that carries out requests.
      *
      * @param self sends the requests to owners
      */
     public ClientRequests(IdSpace space, Calls calls, Peer self, Lookup lookup) {
+        this(space, calls, self, lookup, key -> Optional.empty());
+    }
+
+    ClientRequests(
+            IdSpace space, Calls calls, Peer self, Lookup lookup, Function<String, Optional<BigInteger>> givenId) {
+        this.givenId = givenId;
         this.space = space;
         this.calls = calls;
         this.self = self;
@@ -44,21 +54,28 @@ public final class ClientRequests {
         if (action instanceof Action.Put put) {
             store(
                     put.entries().stream()
-                            .map(entry -> new Entry(space.cut(entry.id()), entry.key(), entry.value()))
+                            .map(entry -> new Entry(
+                                    space.cut(givenId.apply(entry.key()).orElse(entry.id())),
+                                    entry.key(),
+                                    entry.value()))
                             .sorted(Comparator.comparing(Entry::id))
                             .collect(ImmutableList.toImmutableList()),
                     onAnswer);
         } else if (action instanceof Action.Get get) {
-            BigInteger id = space.hash(get.key());
+            BigInteger id = idOf(get.key());
             lookup.search(id, found -> fetch(found, id, 0, onAnswer));
         } else if (action instanceof Action.Remove remove) {
-            BigInteger id = space.hash(remove.key());
+            BigInteger id = idOf(remove.key());
             lookup.search(id, found -> ask(found, new Body.Delete(id), onAnswer));
         } else if (action instanceof Action.Lookup wanted) {
             lookup.search(
-                    space.hash(wanted.key()),
+                    idOf(wanted.key()),
                     found -> onAnswer.accept(answer(found, !found.owners().isEmpty(), Optional.empty())));
         }
+    }
+
+    private BigInteger idOf(String key) {
+        return givenId.apply(key).map(space::cut).orElseGet(() -> space.hash(key));
     }
 
     /** Stores entries in the order of their identifiers: all up to the owner of the first one belong to it as well. */

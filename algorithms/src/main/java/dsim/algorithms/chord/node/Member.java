@@ -264,7 +264,9 @@ final class Member {
             return;
         }
         nextFinger = isRoundOver ? trivial : Math.max(trivial, nextFinger + 1);
-        int k = nextFinger;
+        int k = config.refresh() == ChordConfig.Refresh.RANDOM
+                ? trivial + context.random("finger").below(fingers.length - trivial)
+                : nextFinger;
         search(
                 space.fingerStart(self.id(), k),
                 found -> found.owner().ifPresent(owner -> {

@@ -9,6 +9,7 @@ import dsim.fault.Fault;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What theory predicts for the distribution of a file. The README of the folder names the sources. */
 public final class SwarmTheory {
@@ -17,23 +18,39 @@ public final class SwarmTheory {
 
     private SwarmTheory() {}
 
-    public static ImmutableList<String> ofServer(Deployment<FileTransfer.Config> run) {
+    public static Supplier<ImmutableList<String>> ofServer(Deployment<FileTransfer.Config> run, Downloads downloads) {
         Distribution distribution = Distribution.ofServer(run);
-        return isLimited(distribution)
+        return () -> isLimited(distribution) && isComplete(distribution, downloads)
                 ? ImmutableList.of(text(
                         "a server needs at least max(N F/u_s, F/d_min) = %.1f s for %,d clients",
                         distribution.serverBound(), distribution.downloaders()))
                 : ImmutableList.of();
     }
 
-    public static ImmutableList<String> ofSwarm(Deployment<SwarmConfig> run) {
+    public static Supplier<ImmutableList<String>> ofSwarm(Deployment<SwarmConfig> run, Downloads downloads) {
+        return () -> statements(run, downloads);
+    }
+
+    /** The bounds are those of the last of all downloads. */
+    private static boolean isComplete(Distribution distribution, Downloads downloads) {
+        return downloads.completed().value().orElse(0) == distribution.downloaders();
+    }
+
+    private static ImmutableList<String> statements(Deployment<SwarmConfig> run, Downloads downloads) {
         Distribution distribution = Distribution.ofSwarm(run);
         if (!isLimited(distribution)) {
             return ImmutableList.of();
         }
         Optional<SteadyState> steady = SteadyState.of(run, distribution);
-        if (steady.isPresent()) {
+        boolean haveAllJoined =
+                downloads.members(run.nodes()).size() == run.nodes().size();
+        if (steady.isPresent()
+                && haveAllJoined
+                && run.isReliable()
+                && steady.get().downloadSeconds() > 0) {
             return ImmutableList.of(steady.get().statement());
+        } else if (!isComplete(distribution, downloads)) {
+            return ImmutableList.of();
         }
         ImmutableList.Builder<String> statements = ImmutableList.builder();
         statements.add(text(
@@ -50,11 +67,14 @@ public final class SwarmTheory {
                 && Double.isFinite(distribution.sourceRate());
     }
 
-    /** Mundinger, Weber and Weiss: valid if one source and all others upload at the same rate. */
+    /** Mundinger, Weber and Weiss: valid if one source and all others upload at the same rate, and all pieces are whole. */
     private static Optional<String> rounds(Distribution distribution) {
         double rate = distribution.sourceRate();
         boolean isEqual = distribution.parties().stream().allMatch(party -> party.isUploading() && party.up() == rate);
         return isEqual
+                        && distribution.torrent().length()
+                                        % distribution.torrent().pieceLength()
+                                == 0
                 ? Optional.of(text(
                         "with equal uplinks, M + ⌊log2 N⌋ = %d rounds of %.2f s are the minimum: %.1f s",
                         roundsAtLeast(distribution),

@@ -48,6 +48,8 @@ class MemberTest {
                 Optional.empty(),
                 second,
                 new WireFormat(Dialect.DSIM, OptionalInt.of(bits), Optional.empty(), Transport.Kind.DATAGRAM),
+                new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
+                ChordConfig.Refresh.IN_TURN,
                 ChordConfig.Bug.NONE);
     }
 

@@ -1,0 +1,217 @@
+package dsim.algorithms.election;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
+import dsim.algorithm.Aggregate;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
+import dsim.algorithms.election.ElectionObservation.ElectionStarted;
+import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.ElectionObservation.LeaderLost;
+import dsim.algorithms.election.ElectionObservation.Withdrew;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceEvent.Kind;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The elections of a run. An election lasts from the first node that misses its leader or starts one until all agree; elections
+ * that other nodes start meanwhile, or at the same instant, belong to it. Its messages are those sent before the next one begins:
+ * the last ones are sent when all agree already.
+ */
+public final class ElectionHistory implements TraceSink {
+    private static final int STATEMENTS_MAX = 5;
+
+    private final Leadership leadership = new Leadership();
+    private final ImmutableMap<Class<?>, String> counted;
+    private final List<ObservedElection> elections = new ArrayList<>();
+    private final Map<Address, ProcessId> members = new LinkedHashMap<>();
+    private final Set<Address> dead = new HashSet<>();
+    private final Set<Address> paused = new HashSet<>();
+    private IdOrder order = IdOrder.LARGEST;
+
+    /** Whether the present handler is that of a counted message. */
+    private boolean isReaction;
+
+    /** Whether a node has failed, joined or resumed since the last election began. */
+    private boolean hasGroupChanged;
+
+    /** The closed form for an election: where it applies, such as {@code all n = 7 nodes alive: 2n}, and its value. */
+    public record Prediction(String formula, ElectionCost cost) {}
+
+    ElectionHistory(ImmutableMap<Class<?>, String> counted) {
+        this.counted = counted;
+    }
+
+    /**
+     * The history of a run that has not started.
+     *
+     * @param counted the messages of an election, each with the word under which it is counted
+     */
+    public static ElectionHistory of(SharedAggregates run, ImmutableMap<Class<?>, String> counted) {
+        return run.of(new Aggregate<>(() -> new ElectionHistory(counted)));
+    }
+
+    public ImmutableList<ObservedElection> elections() {
+        return ImmutableList.copyOf(elections);
+    }
+
+    /** A statement for each of the first undisturbed elections among n nodes that has a prediction. */
+    public ImmutableList<String> statements(int n, Function<ObservedElection, Optional<Prediction>> theory) {
+        return elections.stream()
+                .filter(election -> election.isUndisturbed() && election.members.size() == n)
+                .flatMap(election -> theory.apply(election).map(prediction -> statement(election, prediction)).stream())
+                .limit(STATEMENTS_MAX)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private String statement(ObservedElection election, Prediction prediction) {
+        return elections.size() == 1
+                ? prediction.formula() + " = " + prediction.cost()
+                : "election " + (elections.indexOf(election) + 1) + " at " + Numbers.grouped(election.atNanos / 1e9, 3)
+                        + " s, " + prediction.formula() + " = "
+                        + ElectionCost.text(prediction.cost().total().all()) + " messages";
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        leadership.on(event);
+        switch (event.kind()) {
+            case DELIVER -> isReaction = counted.containsKey(event.subject().getClass());
+            case START, TIMER, ACTION, DISCONNECT -> isReaction = false;
+            case CRASH, PAUSE, RESUME -> onFault(event);
+            case OBSERVATION -> onObservation(event);
+            default -> {}
+        }
+        last().ifPresent(election -> follow(election, event));
+    }
+
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        on(drop);
+    }
+
+    @Override
+    public void onEndOfRun(long endNanos) {
+        last().ifPresent(election -> election.untilNanos = endNanos);
+    }
+
+    private Optional<ObservedElection> last() {
+        return Optional.ofNullable(Iterables.getLast(elections, null));
+    }
+
+    private void onFault(TraceEvent event) {
+        if (members.containsKey(event.node())) {
+            hasGroupChanged = true;
+            paused.remove(event.node());
+            if (event.kind() == Kind.PAUSE) {
+                paused.add(event.node());
+            } else if (event.kind() != Kind.RESUME) {
+                dead.add(event.node());
+            }
+        }
+    }
+
+    private void onObservation(TraceEvent event) {
+        if (event.subject() instanceof Joined joined) {
+            onJoined(event, joined);
+        } else if (event.subject() instanceof Withdrew) {
+            onFault(event);
+        } else if (event.subject() instanceof LeaderLost lost) {
+            begin(event, "misses leader " + lost.leader());
+        } else if (event.subject() instanceof ElectionStarted) {
+            ObservedElection election = begin(event, "starts an election");
+            election.holders.add(event.node());
+            election.lastStartNanos = event.timeNanos();
+            if (!isReaction) {
+                election.starters.add(event.node());
+            }
+        } else if (event.subject() instanceof ElectionRestarted) {
+            last().ifPresent(election -> election.isDisturbed = true);
+        } else if (event.subject() instanceof BecameLeader) {
+            last().ifPresent(election -> election.victories++);
+        }
+    }
+
+    /** Nodes that start for the first time when an election begins take part from its begin. */
+    private void onJoined(TraceEvent event, Joined joined) {
+        order = joined.order();
+        dead.remove(event.node());
+        boolean isNew = members.put(event.node(), joined.self()) == null;
+        last().filter(election -> isNew && election.atNanos == event.timeNanos())
+                .ifPresentOrElse(
+                        election -> election.members.put(event.node(), joined.self()), () -> hasGroupChanged = true);
+    }
+
+    /** The election that an event belongs to. */
+    private ObservedElection begin(TraceEvent event, String reason) {
+        Optional<ObservedElection> before = last();
+        if (before.isPresent() && (before.get().leader.isEmpty() || before.get().atNanos == event.timeNanos())) {
+            before.get().leader = Optional.empty();
+            return before.get();
+        }
+        before.ifPresent(ended -> ended.untilNanos = event.timeNanos());
+        ObservedElection election = new ObservedElection(event.timeNanos(), event.node(), reason);
+        election.starters.add(event.node());
+        election.members.putAll(members);
+        election.dead.addAll(dead);
+        election.order = order;
+        election.isDisturbed = !paused.isEmpty();
+        hasGroupChanged = false;
+        elections.add(election);
+        return election;
+    }
+
+    private void follow(ObservedElection election, TraceEvent event) {
+        switch (event.kind()) {
+            case SEND -> onSend(election, event);
+            case DELIVER -> onDelivery(election, event);
+            case DUPLICATE -> election.isDisturbed |= election.inFlight.containsKey(event.message());
+            case DROP ->
+                election.isDisturbed |=
+                        election.inFlight.remove(event.message()) != null && !dead.contains(event.peer());
+            case DISCONNECT ->
+                election.isDisturbed |= election.isUnderWay()
+                        && event.subject() != DisconnectReason.CLOSED
+                        && !dead.contains(event.peer());
+            default -> {}
+        }
+        election.isDisturbed |= hasGroupChanged && election.isUnderWay();
+        if (election.leader.isEmpty() && leadership.isAgreed()) {
+            election.leader = Optional.of(leadership.holders().get(0));
+            election.agreedAtNanos = event.timeNanos();
+        }
+    }
+
+    private void onSend(ObservedElection election, TraceEvent event) {
+        String kind = counted.get(event.subject().getClass());
+        if (kind != null) {
+            election.messages.add(kind);
+            election.lastSendNanos = event.timeNanos();
+        }
+        if ((kind != null || isReaction) && !election.isDisturbed) {
+            election.inFlight.put(event.message(), event.timeNanos());
+        }
+    }
+
+    private void onDelivery(ObservedElection election, TraceEvent event) {
+        Long sentAt = election.inFlight.remove(event.message());
+        if (sentAt != null) {
+            election.longestDelayNanos = Math.max(election.longestDelayNanos, event.timeNanos() - sentAt);
+        } else if (isReaction) {
+            election.isDisturbed = true; // a message of an earlier election
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dsim.algorithms.election;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
+import dsim.actor.Address;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** What happened in one election of a run. {@link ElectionHistory} fills it; the table of elections and theory read it. */
+public final class ObservedElection {
+    final long atNanos;
+    final Address firstNode;
+    final String reason;
+
+    /** The nodes that started it by themselves, not because of another node's message. */
+    final Set<Address> starters = new LinkedHashSet<>();
+
+    /** The nodes that held an election of their own, as often as they did. */
+    final Multiset<Address> holders = HashMultiset.create();
+
+    final Multiset<String> messages = HashMultiset.create();
+
+    /** When the messages on their way were sent, by their ids. */
+    final Map<Long, Long> inFlight = new HashMap<>();
+
+    /** The ids of all nodes, in the order in which they joined. */
+    final Map<Address, ProcessId> members = new LinkedHashMap<>();
+
+    final Set<Address> dead = new HashSet<>();
+    IdOrder order = IdOrder.LARGEST;
+    Optional<Address> leader = Optional.empty();
+    long agreedAtNanos;
+    long lastStartNanos;
+    long lastSendNanos;
+
+    /** The begin of the next election, or the end of the run. */
+    long untilNanos;
+
+    long longestDelayNanos;
+    int victories;
+    boolean isDisturbed;
+
+    ObservedElection(long atNanos, Address firstNode, String reason) {
+        this.atNanos = atNanos;
+        this.firstNode = firstNode;
+        this.reason = reason;
+    }
+
+    boolean isUnderWay() {
+        return leader.isEmpty() || !inFlight.isEmpty();
+    }
+
+    /** Whether it ended without a repetition, each message to a live node arrived once, and no node failed or joined meanwhile. */
+    public boolean isUndisturbed() {
+        return !isDisturbed && !isUnderWay() && !holders.isEmpty();
+    }
+
+    /** All nodes, live or dead, from the lowest to the highest. */
+    public ImmutableList<Address> ranking() {
+        return members.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(order))
+                .map(Map.Entry::getKey)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    public ImmutableSet<Address> dead() {
+        return ImmutableSet.copyOf(dead);
+    }
+
+    /** The number of nodes that started it by themselves. */
+    public int starters() {
+        return starters.size();
+    }
+
+    /** The number of elections that single nodes held in it. */
+    public int held() {
+        return holders.size();
+    }
+
+    public boolean isStartedByAllAtOnce() {
+        return starters.size() == members.size() && held() == members.size() && lastStartNanos == atNanos;
+    }
+
+    /** The rank of the lowest starter, from 1, if all live nodes from it upwards held one election each and only one won. */
+    public OptionalInt cascadeFrom() {
+        ImmutableList<Address> ranking = ranking();
+        int lowest = Iterables.indexOf(ranking, holders::contains);
+        boolean isCascade = lowest >= 0
+                && victories == 1
+                && ranking.stream().skip(lowest).allMatch(node -> dead.contains(node) || holders.count(node) == 1);
+        return isCascade ? OptionalInt.of(lowest + 1) : OptionalInt.empty();
+    }
+
+    /** The longest time that one of its messages or their acknowledgements took. */
+    public Duration longestDelay() {
+        return Duration.ofNanos(longestDelayNanos);
+    }
+
+    /** The time from its last message to the next election, or to the end of the run. */
+    public Duration silence() {
+        return Duration.ofNanos(untilNanos - lastSendNanos);
+    }
+}

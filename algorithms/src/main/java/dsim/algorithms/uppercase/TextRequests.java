@@ -1,0 +1,36 @@
+package dsim.algorithms.uppercase;
+
+import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
+import dsim.algorithms.uppercase.UppercaseObservation.Answered;
+import dsim.algorithms.uppercase.UppercaseObservation.Asked;
+import dsim.algorithms.uppercase.UppercaseObservation.Failed;
+import dsim.check.ClientRequest;
+import dsim.check.RequestTracker;
+import dsim.check.Requests;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Each text of a client is a request. */
+final class TextRequests implements RequestTracker {
+    private final Map<Address, ClientRequest> latest = new HashMap<>();
+
+    @Override
+    public void on(TraceEvent event, Requests requests) {
+        ClientRequest request = latest.get(event.node());
+        if (event.subject() instanceof Asked asked) {
+            latest.put(
+                    event.node(),
+                    requests.begin(event, "a text for " + asked.server().name()));
+        } else if (request != null && event.subject() instanceof Answered) {
+            requests.complete(request);
+        } else if (request != null && event.subject() instanceof Failed failed) {
+            if (failed.reason().contains(DisconnectReason.REFUSED.description())) {
+                requests.refuse(request, failed.reason());
+            } else {
+                requests.leaveUnanswered(request, failed.reason());
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dsim.scenarios.run;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.Deployment;
+import dsim.check.ClientRequest;
+import dsim.check.RequestTracker;
+import dsim.check.Requests;
+import dsim.document.Column;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.scenarios.model.Scenario;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Follows the client requests of a scenario, and reports those that are not done. */
+final class RequestReport {
+    private static final int ROWS_MAX = 10;
+
+    private final Requests requests;
+
+    RequestReport(Scenario scenario, Requests requests) {
+        this.requests = requests;
+        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
+            if (algorithm.actions().isEmpty() || !scenario.workload().isEmpty()) {
+                algorithm.requestTracker().ifPresent(tracker -> follow(scenario.deployment(algorithm), tracker));
+            }
+        }
+    }
+
+    private void follow(Deployment<?> run, RequestTracker tracker) {
+        requests.track(run.nodes(), tracker);
+        run.actions().stream()
+                .sorted(Comparator.comparing(Deployment.ClientAction::at))
+                .forEach(action -> action.nodes().forEach(node -> requests.plan(action.at(), node, action.message())));
+    }
+
+    Optional<String> warning() {
+        return requests.notDone().isEmpty()
+                ? Optional.empty()
+                : Optional.of("not all client requests are done (" + requests.summary()
+                        + "); {finally: requests-done} checks this");
+    }
+
+    Optional<Section> table() {
+        ImmutableList<ClientRequest> rows = requests.notDone();
+        if (rows.isEmpty()) {
+            return Optional.empty();
+        }
+        Table.Builder table = Table.titled(
+                "requestsNotDone",
+                "Client requests that are not done" + (rows.size() > ROWS_MAX ? ": the first " + ROWS_MAX : ""),
+                Column.numbers("at", "time", "s"),
+                Column.words("node", "node"),
+                Column.words("request", "request"),
+                Column.words("outcome", "outcome"),
+                Column.words("reason", "reason"));
+        for (ClientRequest request : Iterables.limit(rows, ROWS_MAX)) {
+            table.row(
+                    new Value.Time(request.atNanos()),
+                    request.node().host(),
+                    EventText.readable(request.message().toString()),
+                    request.outcome().toString(),
+                    request.reason());
+        }
+        return Optional.of(table.build());
+    }
+}
