@@ -15,6 +15,10 @@ public final class SpliteratorsMethods {
 
     private SpliteratorsMethods() {}
 
+    public static <T> Spliterator<T> emptySpliterator() {
+        return new ArrayList<T>().spliterator();
+    }
+
     public static PrimitiveIterator.OfInt iterator(Spliterator.OfInt elements) {
         return Arrays.stream(Ints.toArray(all(elements))).iterator();
     }
