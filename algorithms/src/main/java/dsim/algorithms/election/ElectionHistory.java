@@ -14,6 +14,7 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.document.Numbers;
+import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -179,9 +180,7 @@ public final class ElectionHistory implements TraceSink {
             case SEND -> onSend(election, event);
             case DELIVER -> onDelivery(election, event);
             case DUPLICATE -> election.isDisturbed |= election.inFlight.containsKey(event.message());
-            case DROP ->
-                election.isDisturbed |=
-                        election.inFlight.remove(event.message()) != null && !dead.contains(event.peer());
+            case DROP -> onDrop(election, event);
             case DISCONNECT ->
                 election.isDisturbed |= election.isUnderWay()
                         && event.subject() != DisconnectReason.CLOSED
@@ -195,6 +194,14 @@ public final class ElectionHistory implements TraceSink {
         }
     }
 
+    /** A node that has its first OK may close its connections without reading the others. */
+    private void onDrop(ObservedElection election, TraceEvent drop) {
+        ObservedElection.Sent sent = election.inFlight.remove(drop.message());
+        if (sent != null && !dead.contains(drop.peer())) {
+            election.isDisturbed |= !sent.isOk() || !drop.reason().equals(DropReason.CLOSED.toString());
+        }
+    }
+
     private void onSend(ObservedElection election, TraceEvent event) {
         String kind = counted.get(event.subject().getClass());
         if (kind != null) {
@@ -202,14 +209,15 @@ public final class ElectionHistory implements TraceSink {
             election.lastSendNanos = event.timeNanos();
         }
         if ((kind != null || isReaction) && !election.isDisturbed) {
-            election.inFlight.put(event.message(), event.timeNanos());
+            election.inFlight.put(
+                    event.message(), new ObservedElection.Sent(event.timeNanos(), ElectionCost.OK.equals(kind)));
         }
     }
 
     private void onDelivery(ObservedElection election, TraceEvent event) {
-        Long sentAt = election.inFlight.remove(event.message());
-        if (sentAt != null) {
-            election.longestDelayNanos = Math.max(election.longestDelayNanos, event.timeNanos() - sentAt);
+        ObservedElection.Sent sent = election.inFlight.remove(event.message());
+        if (sent != null) {
+            election.longestDelayNanos = Math.max(election.longestDelayNanos, event.timeNanos() - sent.atNanos());
         } else if (isReaction) {
             election.isDisturbed = true; // a message of an earlier election
         }

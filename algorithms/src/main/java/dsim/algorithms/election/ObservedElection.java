@@ -18,6 +18,9 @@ import java.util.Set;
 
 /** What happened in one election of a run. {@link ElectionHistory} fills it; the table of elections and theory read it. */
 public final class ObservedElection {
+
+    record Sent(long atNanos, boolean isOk) {}
+
     final long atNanos;
     final Address firstNode;
     final String reason;
@@ -30,8 +33,8 @@ public final class ObservedElection {
 
     final Multiset<String> messages = HashMultiset.create();
 
-    /** When the messages on their way were sent, by their ids. */
-    final Map<Long, Long> inFlight = new HashMap<>();
+    /** The messages on their way, by their ids. */
+    final Map<Long, Sent> inFlight = new HashMap<>();
 
     /** The ids of all nodes, in the order in which they joined. */
     final Map<Address, ProcessId> members = new LinkedHashMap<>();

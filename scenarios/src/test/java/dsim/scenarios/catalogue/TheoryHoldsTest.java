@@ -12,7 +12,10 @@ import dsim.document.Value;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.util.HashSet;
@@ -215,5 +218,17 @@ class TheoryHoldsTest {
                 + "}]," + " nodes: {p: {run: bully, count: 5, params: {initial-leader: highest}}}}"));
 
         assertEquals(Value.of(starters), election(run, 1).get(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gcd-seven-join, = 133 (", "bully-coordinator-collapses, = 34 (", "gossip-classroom, 25 links"})
+    void isPrintedWhereItApplies(String name, String figure) {
+        AlgorithmRegistry registry = AlgorithmRegistry.ofClassPath();
+
+        RunResult run = ScenarioRun.of(new ScenarioReader(registry)
+                .read(name + ".yaml", registry.scenarios(), Overrides.none())
+                .orThrow());
+
+        assertTrue(run.theory().toString().contains(figure), run.theory().toString());
     }
 }
