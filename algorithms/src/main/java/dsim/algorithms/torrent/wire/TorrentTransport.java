@@ -74,7 +74,7 @@ public record TorrentTransport(TrackerUrl tracker) implements Transport<TorrentM
             }
             if (TrackerResponse.isBegunBy(in)) {
                 return TrackerResponse.read(in, false);
-            } else if (TrackerRequest.isBegunBy(in.get(in.position()))) {
+            } else if (TrackerRequest.isBegunBy(in)) {
                 return TrackerRequest.read(in);
             }
             Optional<PeerMessage.Handshake> handshake = PeerFrames.readHandshake(in);

@@ -33,8 +33,11 @@ final class TrackerRequest {
 
     private TrackerRequest() {}
 
-    static boolean isBegunBy(byte first) {
-        return first >= 'A' && first <= 'Z';
+    /** Whether bytes can be the beginning of a method. The random ones of an encrypted handshake must be refused at once. */
+    static boolean isBegunBy(ByteBuffer in) {
+        byte[] first = new byte[Math.min(in.remaining(), "GET ".length())];
+        in.get(in.position(), first);
+        return new String(first, StandardCharsets.ISO_8859_1).matches("[A-Z]+ ?");
     }
 
     static byte[] of(TrackerUrl tracker, Announce announce) {

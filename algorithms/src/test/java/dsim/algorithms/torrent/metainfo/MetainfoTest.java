@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,5 +86,18 @@ class MetainfoTest {
                 SampleTorrent.file(TRACKER, new Dictionary[0]))) {
             assertThrows(IllegalArgumentException.class, () -> Metainfo.parse(file), file::toHex);
         }
+    }
+
+    @Test
+    void hasItsTrackersInTiersAndNoLinks() {
+        String file = "d8:announce1:c13:announce-listll1:a1:belel1:aee4:infod5:filesld6:lengthi1e4:pathl1:xee"
+                + "d4:attr1:l4:pathl1:ye12:symlink pathl1:xeee4:name1:n12:piece lengthi1e6:pieces20:" + "h".repeat(20)
+                + "ee";
+
+        Metainfo metainfo = Metainfo.parse(ByteString.of(file.getBytes(StandardCharsets.US_ASCII)));
+
+        assertEquals(List.of(List.of("a", "b"), List.of("c")), metainfo.trackers());
+        assertEquals("[n/x]", metainfo.files().toString());
+        assertEquals(List.of("symbolic links"), metainfo.ignored());
     }
 }

@@ -85,4 +85,9 @@ class TrackerHttpTest {
     void saysWhatIsWrongWithARequest(String request, String reason) throws MalformedMessageException {
         assertEquals(new TrackerMessage.BadRequest(reason), decoded(request + " HTTP/1.1\r\n\r\n"));
     }
+
+    @Test
+    void isNotAwaitedAfterRandomBytesThatBeginWithALetter() {
+        assertThrows(MalformedMessageException.class, () -> decoded("G\213\62\360"));
+    }
 }
