@@ -57,7 +57,8 @@
     <jimfs.version>1.3.1</jimfs.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.1.8</jackson.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.1.1</snakeyaml-engine.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
     <asm.version>9.10.1</asm.version>
     <teavm.version>0.16.0</teavm.version>
@@ -170,6 +171,11 @@
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -48,6 +48,7 @@ class PackageRulesTest {
             "dsim.network..",
             "dsim.algorithm..",
             "dsim.reports.stats..",
+            "dsim.reports.table..",
             "dsim.reports.chart..");
 
     /** The packages that reports may use. */

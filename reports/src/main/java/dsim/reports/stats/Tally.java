@@ -1,7 +1,12 @@
 package dsim.reports.stats;
 
+import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Longs;
 import dsim.document.Numbers;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The sorted distinct values of a sample with their counts. Values are not negative. Immutable. */
 public final class Tally {
@@ -52,6 +57,12 @@ public final class Tally {
      */
     public static Tally of(int... values) {
         return of(Arrays.stream(values).asDoubleStream().toArray());
+    }
+
+    /** Values from 0 up, each with its positive count. */
+    public static Tally ofCounts(Map<Double, Long> counts) {
+        SortedMap<Double, Long> sorted = new TreeMap<>(counts);
+        return ofCounts(Doubles.toArray(sorted.keySet()), Longs.toArray(sorted.values()));
     }
 
     /**

@@ -1,0 +1,66 @@
+package dsim.reports.table;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** What the text of a cell says. */
+public final class Cells {
+
+    /** The error values of spreadsheets, such as {@code #N/A} and {@code #DIV/0!}, also in other languages. */
+    static final String ERROR = "#(?:N/[ADB]|NV|[A-Z\u00a1\u00bf][A-Z/0]{2,12}[!?])";
+
+    private static final Pattern MISSING =
+            Pattern.compile(ERROR + "|Err:[0-9]+|#{3,}|--?|(?i:n/?a|<na>|nan|null|none)");
+    private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
+    private static final int SHOWN = 40;
+
+    private Cells() {}
+
+    /** Whether a cell is empty or marks a missing value. */
+    public static boolean isMissing(String cell) {
+        return cell.isEmpty()
+                || !DIGIT.matches(cell.charAt(0)) && MISSING.matcher(cell).matches();
+    }
+
+    public static boolean isDigits(String cell) {
+        return !cell.isEmpty() && DIGIT.matchesAllOf(cell);
+    }
+
+    static boolean hasDigit(String cell) {
+        return DIGIT.matchesAnyOf(cell);
+    }
+
+    /** Whether a cell is a number with either decimal mark. */
+    public static boolean isNumber(String cell) {
+        return DecimalMark.POINT.plain(cell).isPresent()
+                || DecimalMark.COMMA.plain(cell).isPresent();
+    }
+
+    /** A name or key that pandas has written as {@code 7.0}, as {@code 7}; any other cell as it is. */
+    public static String withoutPointZero(String cell) {
+        String whole = cell.endsWith(".0") ? cell.substring(0, cell.length() - 2) : cell;
+        return isDigits(whole) ? whole : cell;
+    }
+
+    /** The part of a cell up to its last digit: {@code 1,5} of {@code 1,5 ms}. */
+    public static String amount(String cell) {
+        return cell.substring(0, DIGIT.lastIndexIn(cell) + 1);
+    }
+
+    /** The part of a cell after its last digit. */
+    public static String unit(String cell) {
+        return CharMatcher.whitespace().trimFrom(cell.substring(DIGIT.lastIndexIn(cell) + 1));
+    }
+
+    /** A column name for comparisons: its letters and digits in lower case. */
+    public static String key(String name) {
+        return CharMatcher.forPredicate(Character::isLetterOrDigit).retainFrom(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** A cell in quotes for a message: short, and without control characters. */
+    public static String shown(String cell) {
+        return "'" + CharMatcher.javaIsoControl().replaceFrom(Ascii.truncate(cell, SHOWN, "..."), '\ufffd') + "'";
+    }
+}

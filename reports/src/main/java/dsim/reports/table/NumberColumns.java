@@ -1,0 +1,102 @@
+package dsim.reports.table;
+
+import com.google.common.collect.ImmutableList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The place of a sample of numbers in a table.
+ *
+ * @param value the column of the values; empty if all cells are values
+ * @param count the column that says how often each occurs
+ */
+public record NumberColumns(TextTable table, Optional<Integer> value, Optional<Integer> count) {
+
+    private static final String VALUES = "degrees?|deg|values?";
+    private static final String COUNTS = "counts?|freq|frequency|n|occurrences|(numberof|num)?(nodes|peers)";
+    private static final String LABELS = "(peer|node|vertex|row)(id)?|id|index|idx|no|nr|rank|label|name";
+    private static final String ADVICE =
+            "choose with --column NAME|N, --column all, --counts (value and count) or --edges";
+    private static final TableKind KIND = new TableKind(
+            row -> row.has(Cells::isNumber),
+            Pattern.compile(VALUES + "|" + COUNTS + "|" + LABELS),
+            "for one number give --decimal comma or --decimal point; for columns " + ADVICE);
+
+    /**
+     * Finds the numbers in a text.
+     *
+     * @param column the name or number of the column with the values, or {@code all}
+     * @throws TableException if the text has two readings
+     */
+    public static NumberColumns find(
+            String text, Optional<String> column, boolean areCounted, Optional<DecimalMark> decimal) {
+        TableOptions options = new TableOptions(areCounted || column.isPresent(), decimal);
+        if (!areCounted && column.map("all"::equals).orElseGet(() -> NumberList.isList(text))) {
+            TextTable list = decimal.equals(Optional.of(DecimalMark.COMMA))
+                    ? TextTable.read(text.replace(';', ' '), KIND, options, Separator.BLANKS)
+                    : TextTable.read(text, KIND, new TableOptions(true, Optional.of(DecimalMark.POINT)), Separator.ANY);
+            return new NumberColumns(list, Optional.empty(), Optional.empty());
+        }
+        TextTable table = areCounted && NumberList.isPairs(text)
+                ? TextTable.read(text, KIND, options, Separator.ANY)
+                : TextTable.read(text, KIND, options);
+        if (table.sample().isEmpty()) {
+            return new NumberColumns(table, Optional.empty(), Optional.empty());
+        }
+        Optional<Integer> given = column.map(table::column);
+        List<Integer> numbers = new ArrayList<>(table.columnsOf(Cells::isNumber));
+        if (numbers.size() > (areCounted ? 2 : 1) && !table.columnsNamed(LABELS).containsAll(numbers)) {
+            numbers.removeAll(table.columnsNamed(LABELS));
+        }
+        return areCounted
+                ? counted(table, given, numbers)
+                : new NumberColumns(table, given.or(() -> Optional.of(values(table, numbers))), Optional.empty());
+    }
+
+    private static int values(TextTable table, List<Integer> numbers) {
+        List<Integer> named = table.columnsNamed(VALUES);
+        boolean mayBeCounted = numbers.size() > 1
+                && (!Collections.disjoint(numbers, table.columnsNamed(COUNTS))
+                        || numbers.size() == 2
+                                && named.contains(0)
+                                && table.sample().stream()
+                                                .map(row -> row.cell(0))
+                                                .distinct()
+                                                .count()
+                                        == table.sample().size());
+        if (named.size() == 1 && !mayBeCounted) {
+            return named.get(0);
+        } else if (table.separator() == Separator.NONE) {
+            return 0;
+        } else if (table.columnsNamed(LABELS).containsAll(numbers) && numbers.size() == 1) {
+            throw table.mistake(
+                    table.sample().get(0),
+                    numbers.get(0),
+                    "only " + Cells.shown(table.name(numbers.get(0))) + " has plain numbers: " + ADVICE);
+        }
+        return table.only(numbers, "the numbers", ADVICE);
+    }
+
+    private static NumberColumns counted(TextTable table, Optional<Integer> given, List<Integer> numbers) {
+        List<Integer> named =
+                numbers.stream().filter(table.columnsNamed(COUNTS)::contains).toList();
+        int value = given.or(() -> table.columnsNamed(VALUES).stream().findFirst())
+                .or(() -> numbers.stream()
+                        .filter(column -> !named.contains(column))
+                        .findFirst())
+                .orElse(0);
+        List<Integer> others = (named.isEmpty() || named.equals(List.of(value)) ? numbers : named)
+                .stream().filter(column -> column != value).toList();
+        int count = table.only(others, "the counts", "name their column 'count'");
+        return new NumberColumns(table, Optional.of(value), Optional.of(count));
+    }
+
+    /** The columns that are read; none if all cells are. */
+    public ImmutableList<Integer> used() {
+        return Stream.concat(value.stream(), count.stream()).collect(ImmutableList.toImmutableList());
+    }
+}

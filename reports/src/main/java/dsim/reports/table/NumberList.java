@@ -1,0 +1,63 @@
+package dsim.reports.table;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Tells a list of numbers, whose line breaks mean nothing, from a table without a header. */
+public final class NumberList {
+
+    /** Lines with this many numbers and no index are a wrapped list. */
+    private static final int WRAPPED = 8;
+
+    private static final Pattern TIGHT_COMMA = Pattern.compile("[0-9],[0-9]");
+    private static final Pattern OTHER_SEPARATOR = Pattern.compile("[0-9\"][ \t;\u00a0]++[0-9\"]");
+    private static final Pattern EMPTY_CELL = Pattern.compile("^[,;]|[,;] *+[,;]");
+
+    private NumberList() {}
+
+    /** Whether a text can only be a list. */
+    public static boolean isList(String text) {
+        String plain = Comments.removed(text);
+        List<TableRow> rows = TableRows.sample(plain, Separator.ANY);
+        List<String> lines = plain.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .limit(rows.size())
+                .toList();
+        if (rows.isEmpty()
+                || rows.get(0).has(cell -> !Cells.isNumber(cell))
+                || lines.stream()
+                        .anyMatch(line -> TIGHT_COMMA.matcher(line).find()
+                                && OTHER_SEPARATOR.matcher(line).find())) {
+            return false;
+        } else if (rows.size() == 1) {
+            return true;
+        }
+        boolean hasSeveralInALine = lines.stream()
+                .anyMatch(line -> !Cells.isNumber(line)
+                        && Cells.hasDigit(line)
+                        && !Cells.isMissing(line)
+                        && !line.contains("\""));
+        return hasSeveralInALine
+                && !hasColumns(rows)
+                && rows.stream().noneMatch(row -> row.has(cell -> !Cells.isNumber(cell) && !Cells.isMissing(cell)))
+                && lines.stream().noneMatch(line -> EMPTY_CELL.matcher(line).find() || line.endsWith(";"));
+    }
+
+    /** Whether each line is two plain numbers, whatever separates them. */
+    public static boolean isPairs(String text) {
+        return TableRows.sample(Comments.removed(text), Separator.ANY).stream()
+                .allMatch(row -> row.width() == 2 && row.count(Cells::isNumber) == 2);
+    }
+
+    private static boolean hasColumns(List<TableRow> rows) {
+        int size = TableRow.usualSize(rows);
+        long usual = rows.stream().filter(row -> row.width() == size).count();
+        boolean isWrapped = size >= WRAPPED
+                || size > 3
+                        && usual == rows.size() - 1
+                        && rows.get(rows.size() - 1).width() < size;
+        return size > 1
+                && (rows.size() > 2 && TableRow.areNumbered(rows) || 3 * usual > 2L * rows.size() && !isWrapped);
+    }
+}

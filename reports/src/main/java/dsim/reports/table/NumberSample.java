@@ -1,0 +1,151 @@
+package dsim.reports.table;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.ImmutableDoubleArray;
+import dsim.document.Numbers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The numbers from 0 up in a table, with the errors among them. Missing values are left out and counted. */
+public final class NumberSample {
+
+    /** The maximum number of errors that are reported individually. */
+    private static final int REPORTED_MAX = 5;
+
+    private final NumberColumns columns;
+    private final TextTable table;
+    private final DecimalMark mark;
+    private final boolean areWhole;
+    private final ImmutableDoubleArray.Builder values = ImmutableDoubleArray.builder();
+    private final SortedMap<Double, Long> counts = new TreeMap<>();
+    private final List<String> mistakes = new ArrayList<>();
+    private int errors;
+    private int rows;
+    private int missing;
+
+    /**
+     * Reads the numbers.
+     *
+     * @param areWhole whether values must be integers
+     * @throws TableException if the table is malformed or has two readings
+     */
+    public NumberSample(NumberColumns columns, boolean areWhole) {
+        this.columns = columns;
+        this.areWhole = areWhole;
+        table = columns.table();
+        mark = table.decimalMark(columns.used());
+        int size = TableRow.usualSize(table.sample());
+        for (TableRow row : columns.value().isEmpty() ? table.raggedRows() : table.rows()) {
+            if (columns.value().isEmpty()) {
+                addAll(row);
+            } else if (!table.hasHeader() && row.width() > size && Cells.isNumber(row.cell(row.width() - 1))) {
+                wrong(row, size, row.width() + " cells, but other rows have " + size);
+            } else if (Cells.isMissing(row.cell(columns.value().get()))) {
+                missing++;
+            } else {
+                add(row, columns.value().get());
+            }
+        }
+        if (rows == 0 && errors == 0) {
+            errors++;
+            mistakes.add("1:1 the file contains no numbers");
+        }
+    }
+
+    private void addAll(TableRow row) {
+        rows += row.has(cell -> !Cells.isMissing(cell)) ? 1 : 0;
+        for (int column = 0; column < row.cells().size(); column++) {
+            if (Cells.isMissing(row.cell(column))) {
+                missing++;
+            } else {
+                values.add(number(row, column, areWhole));
+            }
+        }
+    }
+
+    private void add(TableRow row, int column) {
+        double value = number(row, column, areWhole);
+        if (columns.count().isEmpty()) {
+            values.add(value);
+            rows++;
+        } else if (Cells.isMissing(row.cell(columns.count().get()))) {
+            wrong(row, column, "missing count of " + Cells.shown(row.cell(column)));
+        } else {
+            double count = number(row, columns.count().get(), true);
+            if (count >= 1e15) {
+                wrong(row, columns.count().get(), "a count must be less than 10^15");
+            } else if (count > 0) {
+                counts.merge(value, (long) count, Long::sum);
+                rows++;
+            }
+        }
+    }
+
+    /** Parses a cell. Reports an error and returns 1 if it is invalid. */
+    private double number(TableRow row, int column, boolean isWhole) {
+        String cell = row.cell(column);
+        double value = mark.plain(cell).map(Double::parseDouble).orElse(Double.NaN);
+        if (Double.isNaN(value)) {
+            wrong(row, column, Cells.shown(cell) + " is not a number" + hint(cell));
+        } else if (value < 0) {
+            wrong(row, column, "a value must not be negative: " + cell);
+        } else if (value == Double.POSITIVE_INFINITY) {
+            wrong(row, column, cell + " is too large");
+        } else if (isWhole && value != StrictMath.rint(value)) {
+            wrong(row, column, "expected a whole number, found " + cell);
+        } else {
+            return value + 0.0; // converts -0.0 to 0.0
+        }
+        return 1;
+    }
+
+    private String hint(String cell) {
+        if (Cells.isNumber(cell)) {
+            return " with a decimal " + Ascii.toLowerCase(mark.name());
+        }
+        return Character.isLetter(cell.charAt(0)) ? "; comments start with #" : "";
+    }
+
+    private void wrong(TableRow row, int column, String reason) {
+        if (++errors <= REPORTED_MAX) {
+            mistakes.add(table.mistake(row, column, reason).brief());
+        }
+    }
+
+    /** The values of a table without counts. */
+    public double[] values() {
+        return values.build().toArray();
+    }
+
+    /** The values of a table with counts, in ascending order. */
+    public ImmutableMap<Double, Long> counts() {
+        return ImmutableMap.copyOf(counts);
+    }
+
+    public int errors() {
+        return errors;
+    }
+
+    /** The number of values that are missing. */
+    public int missing() {
+        return missing;
+    }
+
+    /** The first errors, one per line. */
+    public String mistakes() {
+        return String.join("\n", mistakes)
+                + (errors > REPORTED_MAX ? "\n... and " + (errors - REPORTED_MAX) + " more" : "");
+    }
+
+    /** What was read and what was left out. */
+    public String summary() {
+        boolean isList = columns.value().isEmpty();
+        return (isList ? "all numbers of " : "")
+                + table.summary(columns.used(), rows)
+                + (isList && missing > 0 ? "; " + Numbers.counted(missing, "missing value") : "")
+                + (mark == DecimalMark.COMMA ? "; decimal commas" : "");
+    }
+}

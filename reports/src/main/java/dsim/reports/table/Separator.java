@@ -1,0 +1,51 @@
+package dsim.reports.table;
+
+/** What stands between the cells of a row. */
+public enum Separator {
+    TAB('\t', ""),
+    SEMICOLON(';', ""),
+    COMMA(',', ""),
+    /** Each line is one cell. */
+    NONE('\uffff', ""),
+    /** Any run of white space. */
+    BLANKS('\uffff', " \t\f\u00a0"),
+    /** Any run of white space, commas and semicolons. */
+    ANY('\uffff', " \t\f\u00a0,;");
+
+    private final char character;
+    private final String runs;
+
+    Separator(char character, String runs) {
+        this.character = character;
+        this.runs = runs;
+    }
+
+    char character() {
+        return character;
+    }
+
+    /** The text with exactly one {@link #character} between cells. */
+    String normalized(String text) {
+        if (runs.isEmpty()) {
+            return text;
+        }
+        StringBuilder normal = new StringBuilder(text.length());
+        boolean isQuoted = false;
+        boolean isAfterRun = false;
+        char last = '\n';
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (!isQuoted && runs.indexOf(c) >= 0) {
+                isAfterRun = true;
+                continue;
+            } else if (isAfterRun && last != '\n' && c != '\n') {
+                normal.append(character);
+            }
+            isQuoted ^= c == '"';
+            isAfterRun = false;
+            last = c;
+            normal.append(c);
+        }
+        return normal.toString();
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Reads tables as spreadsheets, R and pandas write them and as people type them. {@link dsim.reports.table.TextTable} is the
+ * entry point.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.reports.table;
+
+import org.jspecify.annotations.NullMarked;

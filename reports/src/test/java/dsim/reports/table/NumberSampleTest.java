@@ -1,0 +1,168 @@
+package dsim.reports.table;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Doubles;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NumberSampleTest {
+
+    private static NumberSample read(String text, @Nullable String option) {
+        Optional<String> given = Optional.ofNullable(option);
+        return new NumberSample(
+                NumberColumns.find(
+                        text.replace('~', '\n'),
+                        given.filter(word -> !word.matches("counts|POINT|COMMA")),
+                        "counts".equals(option),
+                        given.filter(word -> word.matches("POINT|COMMA")).map(DecimalMark::valueOf)),
+                false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "3,2,7 | | 3 2 7",
+                "120,340,560 | | 120 340 560",
+                "3;2;7 | | 3 2 7",
+                "3,~2,~7 | | 3 2 7",
+                "3;~2;~7; | | 3 2 7",
+                "3,2,7,4~5,2,2,9~8 | | 3 2 7 4 5 2 2 9 8",
+                "3 2~7 4 | all | 3 2 7 4",
+                "3~4 5~2~2 | | 3 4 5 2 2",
+                "1.234~2.345 | | 1.234 2.345",
+                "Degrees of overlay 2~~degree~3~2 | | 3 2",
+                "Exported,2026~Rows,2~~peer,degree~1,3~2,7 | | 3 7",
+                "sep=;~peer;degree~1;3~2;7~Total;10 | | 3 7",
+                ",0~0,3~1,7 | | 3 7",
+                "\"\",\"x\"~\"1\",3~\"2\",7 | | 3 7",
+                "\"x\"~\"1\" 3~\"2\" 7 | | 3 7",
+                "\"x\"~\"1\",3~\"2\",7 | 2 | 3 7",
+                "name,size~peer #1,3~peer # 2,7~Ada Byron,4 | | 3 7 4",
+                "name,size~Ada,~Bob,NA~Cid,4~Dan,5 | | 4 5",
+                "Id,Label,indegree,Degree~1,a,2,3~2,b,2,7 | | 3 7",
+                "Wert~2,5~1,5~3 | | 2.5 1.5 3",
+                "\"1,5\"~\"2,5\" | | 1.5 2.5",
+                "a;1.234,5~b;2 | | 1234.5 2",
+                "1,5~2,7 | COMMA | 1.5 2.7",
+                "1,5~2,7 | 2 | 5 7",
+                "120~1,234 | POINT | 120 1234",
+                "3~#N/A~7~#DIV/0! | | 3 7",
+            })
+    void readsOrdinaryForms(String text, @Nullable String option, String expected) {
+        NumberSample sample = read(text, option);
+
+        assertEquals("", sample.mistakes());
+        assertEquals(
+                Splitter.on(' ').splitToStream(expected).map(Double::valueOf).toList(),
+                Doubles.asList(sample.values()),
+                text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1,5~2,7~1,2 | --decimal",
+                "120~1,234~150 | --decimal",
+                "120~1 234~150 | --decimal",
+                "size~120~1.234~150 | --decimal",
+                "size~120~1,234~150 | --decimal",
+                "Overlay~1,3~2,2~3,7 | --column",
+                "1 3~2 2~3 7 | --column",
+                "1,3~2,~3,7 | --column",
+                "5,3~9,NA~3,7~4,4 | --column",
+                "5,3,1~9,2,1~3,7,1 | --column",
+                "1,5 2,5 3,5 | --column",
+                "degree,count~1,50~2,20 | --counts",
+                "peer,degree~1,3~2,1,234~3,4 | put quotes",
+            })
+    void refusesToGuess(String text, String advice) {
+        String message =
+                assertThrows(TableException.class, () -> read(text, null), text).getMessage();
+
+        assertTrue(message.startsWith("line ") && message.contains(advice), message);
+    }
+
+    @Test
+    void findsCountsByName() {
+        assertEquals(
+                ImmutableMap.of(1.0, 50L, 2.0, 20L),
+                read(",Count,degree~0,50,1~1,20,2~2,0,3", "counts").counts());
+    }
+
+    @Test
+    void reportsMissingValues() {
+        assertEquals(
+                "column 1 'degree': 2 rows, 1 left out (missing values, totals or repetitions)",
+                read("degree~3~#N/A~# Monday~7", null).summary());
+    }
+
+    @Test
+    void readsBackATableInDrawnForms() {
+        for (int seed = 0; seed < 2000; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            double[] values = random.ints(random.nextInt(3, 12), 1, 1 << random.nextInt(4, 28))
+                    .mapToDouble(cents -> cents / 100.0)
+                    .toArray();
+            values[1] = values[0]; // ascending lines such as 1,5 and 2,7 may be an index and a value
+            String text = drawn(values, random);
+            Charset charset =
+                    Charset.forName(pick(random, "UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "windows-1252"));
+            String where = "seed " + seed + ":\n" + text;
+
+            NumberSample sample = assertDoesNotThrow(() -> read(SavedText.decode(text.getBytes(charset)), null), where);
+
+            assertEquals(Doubles.asList(values), Doubles.asList(sample.values()), where);
+        }
+    }
+
+    private static String drawn(double[] values, SplittableRandom random) {
+        String separator = pick(random, ",", ", ", ";", "\t", " ", "   ");
+        String lineEnd = pick(random, "\n", "\r\n", "\r");
+        String rowEnd = pick(random, "", "", separator) + lineEnd;
+        String format = pick(random, "%.2f", "%,.2f");
+        Locale locale = random.nextBoolean() ? Locale.US : Locale.GERMANY;
+        boolean quotesAll = random.nextBoolean();
+        int width = random.nextInt(1, 4);
+        int turn = random.nextInt(width);
+        StringBuilder text =
+                new StringBuilder(pick(random, "", "Overlay 2, Monday", "# it's \"measured", "Größen") + lineEnd);
+        for (int i = -1; i < values.length; i++) {
+            List<String> all = i < 0
+                    ? List.of(pick(random, "degree", "DEGREE"), "peer", "note")
+                    : List.of(
+                            String.format(locale, format, values[i]),
+                            "" + i,
+                            pick(random, "Zoë", "a; b", "c, d", "\"e\"", "f\n# g"));
+            List<String> cells = new ArrayList<>(all.subList(0, width));
+            Collections.rotate(cells, turn);
+            cells.replaceAll(
+                    cell -> quotesAll || CharMatcher.anyOf(separator + "\"\n").matchesAnyOf(cell)
+                            ? '"' + cell.replace("\"", "\"\"") + '"'
+                            : cell);
+            text.append(String.join(separator, cells)).append(rowEnd).append(pick(random, "", "", "", rowEnd));
+        }
+        return text.toString();
+    }
+
+    private static String pick(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
