@@ -70,6 +70,7 @@ public final class Main {
 
     private static int execute(Console console, String... args) {
         try {
+            refuseGarbled(args);
             AlgorithmJars jars = AlgorithmJars.in(args);
             ImmutableList<String> words = jars.arguments().isEmpty() ? HELP : jars.arguments();
             return commandLine(jars.paths().isEmpty() ? console : console.with(jars), words)
@@ -88,6 +89,16 @@ public final class Main {
         } finally {
             console.out().flush();
             console.err().flush();
+        }
+    }
+
+    /** Java replaces the bytes of an argument that are not text in the locale. */
+    private static void refuseGarbled(String... args) {
+        for (String argument : args) {
+            if (argument.indexOf('\ufffd') >= 0) {
+                throw new UsageException("'" + argument.replace('\ufffd', '?')
+                        + "' has characters that this locale cannot represent: set LC_ALL=C.UTF-8");
+            }
         }
     }
 
@@ -139,6 +150,7 @@ public final class Main {
                         .type(String.class)
                         .description("Adds the algorithms and scenarios of a jar.")
                         .build());
+        line.setExpandAtFiles(false);
         line.setOut(console.out());
         line.setErr(console.err());
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));

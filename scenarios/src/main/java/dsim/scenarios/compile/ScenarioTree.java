@@ -1,6 +1,7 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Source;
@@ -59,6 +60,12 @@ final class ScenarioTree {
                     other.place(), "expected a scenario with keys such as 'seed: 42', found " + other.noun()));
             return Optional.empty();
         }
+        Optional<String> later = mapping.text("format")
+                .filter(format -> format.matches("[0-9]{1,9}") && Integer.parseInt(format) > Scenario.FORMAT);
+        if (later.isPresent()) { // its other keys may be unknown here, and are no mistakes
+            diagnostics.problem(mapping.valuePlace("format"), ScenarioFormat.ofLaterRelease(later.get()));
+            return Optional.empty();
+        }
         Optional<Tree> use = mapping.value(ScenarioFormat.USE);
         mapping.remove(ScenarioFormat.USE);
         return use.isPresent() ? united(mapping, use.get(), file, users) : Optional.of(mapping);
@@ -90,13 +97,14 @@ final class ScenarioTree {
             diagnostics.problem(mention, "cannot read file '" + file + "'");
             return Optional.empty();
         }
+        if (bytes.length > ResourceLoader.MOST_BYTES) {
+            diagnostics.problem(mention, "the file exceeds the limit of 16 MiB");
+            return Optional.empty();
+        }
         String valid = TextFile.decodeValid(bytes);
         Source origin = Source.file(file, TextFile.decodeLenient(bytes));
         diagnostics.open(origin);
-        if (bytes.length > ResourceLoader.MOST_BYTES) {
-            diagnostics.problem(SourceRange.beginningOf(origin), "the file exceeds the limit of 16 MiB");
-            return Optional.empty();
-        } else if (!origin.text().equals(valid)) {
+        if (!origin.text().equals(valid)) {
             Source before = Source.file(file, valid);
             int line = before.lines();
             diagnostics.problem(

@@ -27,12 +27,16 @@ public final class Source {
     private final String name;
     private final String text;
     private final ImmutableList<String> lines;
+    private final int[] columns;
 
     private Source(Kind kind, String name, String text) {
         this.kind = kind;
         this.name = name;
         this.text = text;
         this.lines = ImmutableList.copyOf(LINES.split(text));
+        this.columns = lines.stream()
+                .mapToInt(line -> line.codePointCount(0, line.length()))
+                .toArray();
     }
 
     public static Source file(String name, String text) {
@@ -81,7 +85,7 @@ public final class Source {
 
     /** The length of a line in characters. */
     public int columns(int number) {
-        return line(number).codePointCount(0, line(number).length());
+        return columns[number - 1];
     }
 
     /** The number of lines, at least 1. */

@@ -1,11 +1,11 @@
 package dsim.scenarios.yaml;
 
+import dsim.reports.table.SavedText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 
-/** The text of files that users write: UTF-8, with or without a byte order mark. */
+/** The text of files that users write: UTF-8 or UTF-16, with or without a byte order mark. */
 public final class TextFile {
 
     private static final String BYTE_ORDER_MARK = "\ufeff";
@@ -15,21 +15,21 @@ public final class TextFile {
     /**
      * Decodes a file.
      *
-     * @throws CharacterCodingException if it is not UTF-8
+     * @throws CharacterCodingException if it is neither
      */
     public static String decode(byte[] bytes) throws CharacterCodingException {
-        return unmarked(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)));
+        return unmarked(SavedText.unicode(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)));
     }
 
     /** Decodes a file; malformed bytes become U+FFFD. */
     public static String decodeLenient(byte[] bytes) {
-        return unmarked(StandardCharsets.UTF_8.decode(ByteBuffer.wrap(bytes)));
+        return unmarked(SavedText.unicode(bytes).decode(ByteBuffer.wrap(bytes)));
     }
 
     /** Decodes a file up to the first malformed byte. */
     public static String decodeValid(byte[] bytes) {
         CharBuffer valid = CharBuffer.allocate(bytes.length);
-        StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), valid, true);
+        SavedText.unicode(bytes).newDecoder().decode(ByteBuffer.wrap(bytes), valid, true);
         return unmarked(valid.flip());
     }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The path of a value in a scenario, such as {@code nodes.p.count} or {@code faults[0].at}. */
+/** The path of a value in a scenario, such as {@code nodes.p.count} or {@code faults[0].at}, also written {@code faults.0.at}. */
 public final class TreePath {
 
     private static final String KEY = "[^.\\[\\]=\\s]+";
@@ -74,6 +74,9 @@ public final class TreePath {
             return value;
         }
         Step step = steps.get(depth);
+        if (now.orElse(null) instanceof Tree.Listing && step.key().matches("[0-9]{1,6}")) {
+            step = new Step(step.key(), Integer.parseInt(step.key()), step.place());
+        }
         return step.index() < 0
                 ? putKey(now, step, depth, value, diagnostics)
                 : putItem(now, step, depth, value, diagnostics);

@@ -1,11 +1,14 @@
 package dsim.scenarios.yaml;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -35,6 +38,13 @@ public final class YamlText {
 
     private static final int COPIES = 100_000;
 
+    /** The parser copies a token whenever it refills its buffer, so that a small one makes long tokens slow. */
+    private static final int BUFFER_MAX = 1 << 20;
+
+    /** Tabs between tokens, which YAML allows and the parser does not. */
+    private static final Pattern SEPARATING_TABS = Pattern.compile("(?m)(?<=[-:,])[ \t]++|(?<![ \t])[ \t]++(?=#|$)");
+
+    private static final String MERGE = "<<";
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
     private static final Pattern DECIMALS = Pattern.compile("[0-9]+ ?[A-Za-z%/]*");
 
@@ -115,7 +125,10 @@ public final class YamlText {
     }
 
     private Optional<Tree> read() {
-        LoadSettings settings = LoadSettings.builder().build();
+        LoadSettings settings = LoadSettings.builder()
+                .setCodePointLimit(Integer.MAX_VALUE) // the size of a file is checked before
+                .setBufferSize(Math.min(yaml.length() + 2, BUFFER_MAX))
+                .build();
         try {
             Iterator<Event> events = new Parse(settings).parseString(yaml).iterator();
             while (events.hasNext()) {
@@ -123,16 +136,32 @@ public final class YamlText {
             }
             return root;
         } catch (MarkedYamlEngineException e) {
+            String spaced = e.getProblem().contains("(TAB)") ? withoutSeparatingTabs() : yaml;
+            if (!spaced.equals(yaml)) {
+                return new YamlText(origin, spaced, columnsBefore, diagnostics).read();
+            }
             YamlMistake mistake = YamlMistake.of(e);
             diagnostics.problem(alone(at(mistake.mark())), mistake.sentence());
         } catch (ReaderException e) {
             diagnostics.problem(alone(at(e.getPosition())), YamlMistake.sentence(e));
         } catch (YamlEngineException e) {
             diagnostics.problem(SourceRange.beginningOf(origin), "invalid YAML: " + e.getMessage());
+        } catch (NumberFormatException e) {
+            diagnostics.problem(
+                    at(yaml.codePointCount(0, Math.max(0, yaml.indexOf("\\U")))),
+                    "an escape sequence with \\U is not a character");
         } catch (Unreadable e) {
             return Optional.empty();
         }
         return Optional.empty();
+    }
+
+    private String withoutSeparatingTabs() {
+        char[] spaced = yaml.toCharArray();
+        for (Matcher tabs = SEPARATING_TABS.matcher(yaml); tabs.find(); ) {
+            Arrays.fill(spaced, tabs.start(), tabs.end(), ' ');
+        }
+        return new String(spaced);
     }
 
     private void on(Event event) throws Unreadable {
@@ -220,6 +249,9 @@ public final class YamlText {
     /** The position of a mapping or list: in brackets and without a key, the range between its brackets. */
     private void end(Event event) {
         Open ended = open.pop();
+        if (ended.container instanceof Tree.Mapping mapping) {
+            mapping.value(MERGE).ifPresent(merged -> merge(merged, mapping));
+        }
         ended.anchor.ifPresent(name -> anchors.put(name, ended.container));
         SourceRange place = ended.container.place();
         SourceRange last = place(event);
@@ -234,6 +266,19 @@ public final class YamlText {
                 mapping.setPlace(whole);
             } else if (ended.container instanceof Tree.Listing listing) {
                 listing.setPlace(whole);
+            }
+        }
+    }
+
+    /** Replaces a merge key by the entries of its mappings. Own keys take precedence, then those of earlier mappings. */
+    private void merge(Tree merged, Tree.Mapping into) {
+        SourceRange key = into.keyPlace(MERGE);
+        into.remove(MERGE);
+        for (Tree each : merged instanceof Tree.Listing list ? list.items() : List.of(merged)) {
+            if (each instanceof Tree.Mapping mapping) {
+                mapping.copy().entries().forEach(into.entries()::putIfAbsent);
+            } else {
+                diagnostics.problem(key, "the merge key '<<' needs a mapping such as *usual, not " + each.noun());
             }
         }
     }

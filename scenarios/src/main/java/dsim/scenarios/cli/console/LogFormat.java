@@ -14,10 +14,16 @@ public enum LogFormat {
     /** No event log. */
     OFF;
 
+    /** The word on the command line, which completion offers. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
     /** Parses the argument of {@code --log}. */
     public static LogFormat parse(String text) {
         return Arrays.stream(values())
-                .filter(format -> format.name().toLowerCase(Locale.ROOT).equals(text))
+                .filter(format -> format.toString().equals(text))
                 .findFirst()
                 .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of columns, json and off"));
     }

@@ -79,7 +79,9 @@ public final class ScenarioSource {
         ResourceLoader folder = ResourceLoader.folder(console.directory());
         if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             byte[] bytes = piped.computeIfAbsent(
-                    nameOrFile, name -> new InputFile(console, name, 1, "expected a scenario").bytes());
+                    nameOrFile,
+                    name -> new InputFile(console, name, ResourceLoader.MOST_BYTES >> 20, "expected a scenario")
+                            .bytes());
             return reader.read(
                     STDIN, ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes)), overrides);
         } else if (Files.isDirectory(file)) {

@@ -47,6 +47,8 @@ public record RecordedRun(
     /** Enough to tell the kinds of stored files apart. */
     private static final int BEGINNING_BYTES = 64;
 
+    private static final int MEBIBYTES_MAX = 256;
+
     /** The file of a record or recording, given by its path, or that of its directory or event log. */
     public static Path file(Console console, Path given) {
         Path place = console.directory().resolve(given);
@@ -80,11 +82,19 @@ public record RecordedRun(
         return compile(console, given, open(console, given), consent);
     }
 
+    private static byte[] content(Path file) throws IOException {
+        if (Files.size(file) > (long) MEBIBYTES_MAX << 20) {
+            throw new UsageException(
+                    "'" + file + "' has more than " + MEBIBYTES_MAX + " MiB; expected the record of a run");
+        }
+        return Files.readAllBytes(file);
+    }
+
     /** The first half of {@link #read}, which tells who wrote the record. */
     static StoredRecord open(Console console, Path given) throws BrokenRecordException {
         Path file = file(console, given);
         try {
-            return StoredRecord.parse(Files.readAllBytes(file));
+            return StoredRecord.parse(content(file));
         } catch (NoSuchFileException | NotDirectoryException e) {
             throw new UsageException(
                     file.endsWith(given)
