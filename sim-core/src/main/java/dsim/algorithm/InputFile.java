@@ -11,8 +11,11 @@ public interface InputFile {
     /** The whole content. */
     byte[] bytes();
 
-    /** The whole content as UTF-8. */
+    /** The whole content as text, from UTF-8, UTF-16 or Windows-1252. */
     String text();
+
+    /** Gives the report a line on what was read from the file, and what was left out. */
+    default void summarize(String summary) {}
 
     /** The content of another file in the same folder, if there is one. */
     Optional<byte[]> sibling(String name);

@@ -11,13 +11,14 @@ import dsim.algorithms.pricefeed.FeedMessage.Quotes;
 import dsim.algorithms.pricefeed.FeedWire;
 import dsim.algorithms.pricefeed.Quote;
 import dsim.algorithms.pricefeed.QuoteScript;
+import dsim.algorithms.pricefeed.QuoteTable;
 import dsim.codec.MalformedMessageException;
+import dsim.reports.table.SavedText;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Reads quotes from a file for {@code live arbitrage --offline}: rows of a {@link QuoteScript}, or captured datagrams, each a line
@@ -25,7 +26,6 @@ import java.util.regex.Pattern;
  */
 final class QuoteFile {
 
-    private static final Pattern HEXADECIMAL = Pattern.compile("(?:[0-9a-fA-F]{2})+");
     private static final Address ANY = Address.of("0.0.0.0", 1);
 
     private QuoteFile() {}
@@ -36,23 +36,25 @@ final class QuoteFile {
      * @throws IllegalArgumentException with line and column if the file is malformed
      */
     static MessageFile<FeedMessage> read(ArbitrageConfig config, InputFile file) {
-        List<String> lines = file.text()
-                .lines()
-                .map(line -> QuoteScript.withoutComment(line).replaceAll("\\s", ""))
-                .toList();
-        boolean isCaptured = lines.stream()
+        String text = file.text();
+        List<String> lines =
+                text.replaceAll("#.*", "").lines().map(String::strip).toList();
+        if (lines.stream()
                 .filter(line -> !line.isEmpty())
                 .findFirst()
-                .filter(line -> HEXADECIMAL.matcher(line).matches())
-                .isPresent();
-        return isCaptured ? captured(lines, FeedWire.ofSubscriber(config.layout())) : scripted(file.text());
+                .flatMap(SavedText::hexDigits)
+                .isPresent()) {
+            return captured(lines, FeedWire.ofSubscriber(config.layout()));
+        }
+        QuoteTable table = new QuoteTable(text);
+        file.summarize(table.summary());
+        return scripted(table.script().rows());
     }
 
     /** Rows that arrive at the same time are one message. */
-    private static MessageFile<FeedMessage> scripted(String text) {
+    private static MessageFile<FeedMessage> scripted(List<QuoteScript.Row> rows) {
         ImmutableList.Builder<Arrival<FeedMessage>> arrivals = ImmutableList.builder();
         ImmutableList.Builder<Quote> together = ImmutableList.builder();
-        ImmutableList<QuoteScript.Row> rows = QuoteScript.parse(text).rows();
         for (int i = 0; i < rows.size(); i++) {
             together.add(rows.get(i).quote());
             long arrives = rows.get(i).arrivesMicros();
@@ -69,13 +71,14 @@ final class QuoteFile {
         long newest = 0;
         int malformed = 0;
         for (int i = 0; i < lines.size(); i++) {
+            Optional<String> digits = SavedText.hexDigits(lines.get(i));
             if (lines.get(i).isEmpty()) {
                 continue;
-            } else if (!HEXADECIMAL.matcher(lines.get(i)).matches()) {
+            } else if (digits.isEmpty()) {
                 throw new IllegalArgumentException(
                         "line " + (i + 1) + ", column 1: a datagram consists of hexadecimal digits");
             }
-            Optional<Quotes> quotes = decoded(ByteString.ofHex(lines.get(i)), wire);
+            Optional<Quotes> quotes = decoded(ByteString.ofHex(digits.get()), wire);
             if (quotes.isPresent()) {
                 newest = quotes.get().quotes().stream().mapToLong(Quote::micros).reduce(newest, Math::max);
                 arrivals.add(new Arrival<>(instant(newest), quotes.get()));

@@ -65,6 +65,7 @@ public final class Chord implements AlgorithmProvider {
                                         none -> "nodes: {client: {run: chord-store, params: {transport: stream}}}")
                                 .observer(request ->
                                         new LiveChord(request.config().node())))
+                .revision(3, "a last row is stored although it ends with an empty cell and no line break")
                 .build();
     }
 

@@ -36,16 +36,16 @@ class DataTextTest {
     @Test
     void reportsErrorsWithTheirPosition() {
         assertEquals("""
-            1:1 'degree' is not a number; comments start with #
-            3:3 'zwei' is not a number; comments start with #
-            4:1 a value must not be negative: -3
-            5:4 'NaN' is not a number: omit missing values
-            6:1 '1;2' is not a number; numbers are separated by white space or commas
-            ... and 3 more\
-            """, mistakes("degree\n# x\n2 zwei\n-3\n1, NaN\n1;2\n0x10\n1d\nInfinity\n", false));
+            4:1 'zwei' is not a number; comments start with #
+            5:1 a value must not be negative: -3
+            6:1 '1;2' is not a number
+            7:1 '0x10' is not a number
+            8:1 '1d' is not a number
+            ... and 1 more\
+            """, mistakes("degree\n# x\n2\nzwei\n-3\n1;2\n0x10\n1d\nInfinity\n", false));
         assertEquals("2:4 1e999 is too large", mistakes("1\n2, 1e999", false));
         assertEquals("1:3 expected a whole number, found 2.5", mistakes("1 2.5 3.0", true));
-        assertEquals("1:1 '\ufffd[2J' is not a number", mistakes("\u001b[2J", true));
+        assertEquals("2:1 '\ufffd[2J' is not a number", mistakes("1\n\u001b[2J", true));
     }
 
     @Test
@@ -57,13 +57,13 @@ class DataTextTest {
     @Test
     void requiresTwoNumbersPerLineOfCounts() {
         MistakesException mistakes =
-                assertThrows(MistakesException.class, () -> DataText.counts("5 1\n7\n8 1 2\n9 0\n4 1.5", true));
+                assertThrows(MistakesException.class, () -> DataText.counts("5 1\n7\n8 1 2\n9 1e15\n4 1.5", true));
 
         assertEquals(4, mistakes.count());
         assertEquals("""
             2:1 missing count of '7'
-            3:5 expected a value and its count, found a third number
-            4:3 a count must be 1 to 10^15, not 0
+            3:5 3 cells, but other rows have 2
+            4:3 a count must be less than 10^15
             5:3 expected a whole number, found 1.5\
             """, mistakes.getMessage());
     }

@@ -3,9 +3,7 @@ package dsim.scenarios.cli;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.UncheckedExecutionException;
 import dsim.document.Document;
-import dsim.document.Numbers;
 import dsim.random.Seed;
-import dsim.reports.stats.DataText;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
@@ -15,12 +13,10 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.Given;
-import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.diagram.GraphMl;
+import dsim.scenarios.cli.option.SampleOptions;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.study.GraphDegrees;
 import dsim.scenarios.study.PowerLawReport;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +48,7 @@ final class PowerLawCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "File with numbers from 0 up, separated by white space or commas; - for standard input.")
+            description = "A list or table of numbers from 0 up, an edge list or GraphML; - for standard input.")
     private String file = "";
 
     @Option(names = "--discrete", description = "Treats data as discrete (default if all are integers).")
@@ -61,8 +57,8 @@ final class PowerLawCommand implements Callable<Integer> {
     @Option(names = "--continuous", description = "Treats data as continuous (default if one has a fraction).")
     private boolean continuous;
 
-    @Option(names = "--counts", description = "Expects a value and its count in each line.")
-    private boolean counts;
+    @Mixin
+    private SampleOptions input = new SampleOptions();
 
     @Option(names = "--xmin", paramLabel = "X", description = "Fits values from X up (default: the best fit).")
     private Optional<Double> xMin = Optional.empty();
@@ -102,7 +98,8 @@ final class PowerLawCommand implements Callable<Integer> {
         if (discrete && continuous) {
             throw new UsageException("--discrete cannot be combined with --continuous");
         }
-        Tally tally = read(discrete);
+        SampleOptions.Sample sample = input.read(console, file, discrete);
+        Tally tally = sample.tally();
         Scale scale = discrete || !continuous && tally.isWhole() ? Scale.DISCRETE : Scale.CONTINUOUS;
         try (Interruption interruption = new Interruption(console)) {
             PowerLawStudy.Plan plan = new PowerLawStudy.Plan(
@@ -113,11 +110,13 @@ final class PowerLawCommand implements Callable<Integer> {
                     threads);
             Optional<PowerLawStudy> tested = study(tally, plan, interruption);
             if (tested.isPresent()) {
-                print(new PowerLawReport(file, tally, plan, tested.get()), true);
+                print(new PowerLawReport(file, sample.summary(), tally, plan, tested.get()), true);
                 return ExitCode.OK;
             }
             PowerLawStudy.Plan untested = plan.withSamples(0);
-            print(new PowerLawReport(file, tally, untested, PowerLawStudy.of(tally, untested)), false);
+            print(
+                    new PowerLawReport(file, sample.summary(), tally, untested, PowerLawStudy.of(tally, untested)),
+                    false);
             return ExitCode.INTERRUPTED;
         } catch (IllegalArgumentException e) {
             throw new UsageException(file + ": " + e.getMessage());
@@ -145,32 +144,6 @@ final class PowerLawCommand implements Callable<Integer> {
         return (int) Math.max(SAMPLES_MIN, Math.min(SAMPLES, VALUES / tally.distinct()));
     }
 
-    private Tally read(boolean areWhole) {
-        String text = new InputFile(
-                        console, file, 256, "expected numbers, or with --counts a value and its count in each line")
-                .text();
-        if (GraphMl.isGraphMl(text)) {
-            return degrees(text);
-        }
-        try {
-            return counts ? DataText.counts(text, areWhole) : DataText.values(text, areWhole);
-        } catch (DataText.MistakesException e) {
-            throw new UsageException(
-                    file + ": " + Numbers.counted(e.count(), "problem"),
-                    String.valueOf(e.getMessage()).lines().collect(ImmutableList.toImmutableList()));
-        }
-    }
-
-    private Tally degrees(String graphMl) {
-        try {
-            GraphDegrees degrees = GraphDegrees.of(GraphMl.read(graphMl));
-            console.report("read " + degrees.summary());
-            return degrees.tally();
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(file + ": " + e.getMessage());
-        }
-    }
-
     private void print(PowerLawReport report, boolean isWhole) {
         Document document = report.document();
         files.print(console, document);
@@ -185,9 +158,7 @@ final class PowerLawCommand implements Callable<Integer> {
     private ImmutableList<String> arguments(PowerLawReport report) {
         ImmutableList.Builder<String> arguments = ImmutableList.builder();
         arguments.add("measure", "powerlaw", file, "--" + report.scale());
-        if (counts) {
-            arguments.add("--counts");
-        }
+        arguments.addAll(input.arguments());
         xMin.ifPresent(given -> arguments.add("--xmin", given.toString()));
         return arguments
                 .add("--bootstrap", Integer.toString(report.plan().samples()))

@@ -14,6 +14,7 @@ import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.StudentList;
 import dsim.scenarios.cli.record.JournalReport;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordedRun;
@@ -63,6 +64,18 @@ final class ReplayCommand implements Callable<Integer> {
             description = "Verifies records of this scenario; only their seeds may differ.")
     private Optional<String> against = Optional.empty();
 
+    @Option(
+            names = "--seeds-from",
+            paramLabel = "FILE",
+            description = "With --against: the list of students. Finds foreign seeds and missing records.")
+    private Optional<String> seedsFrom = Optional.empty();
+
+    @Option(
+            names = "--column",
+            paramLabel = "NAME|N",
+            description = "The column of --seeds-from, by name or number from 1.")
+    private Optional<String> column = Optional.empty();
+
     @Mixin
     private ReportOptions files = new ReportOptions();
 
@@ -76,8 +89,14 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        if (against.isPresent()) {
-            return print(new Submissions(console, against.get(), consent).report(all));
+        if (column.isPresent() && seedsFrom.isEmpty()) {
+            throw new UsageException("--column requires --seeds-from");
+        } else if (against.isPresent()) {
+            Optional<StudentList> students = seedsFrom.map(list -> StudentList.read(console, list, column));
+            students.ifPresent(list -> console.report("read " + seedsFrom.orElseThrow() + ": " + list.summary()));
+            return print(new Submissions(console, against.get(), consent).report(all, students));
+        } else if (seedsFrom.isPresent()) {
+            throw new UsageException("--seeds-from requires --against");
         } else if (all.size() > 1) {
             throw new UsageException("to check several records, name their scenario: --against SCENARIO");
         }

@@ -17,6 +17,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.StudentList;
 import dsim.scenarios.cli.option.UsageMistake;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.compile.Overrides;
@@ -86,6 +87,12 @@ final class SweepCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "File with a seed in each line, such as a CSV file of students with su:1234567.")
     private Optional<String> seedsFrom = Optional.empty();
+
+    @Option(
+            names = "--column",
+            paramLabel = "NAME|N",
+            description = "The column of --seeds-from, by name or number from 1.")
+    private Optional<String> column = Optional.empty();
 
     @Option(
             names = "--until-width",
@@ -203,7 +210,11 @@ final class SweepCommand implements Callable<Integer> {
             if (seeds.isPresent()) {
                 throw new UsageException("--seeds cannot be combined with --seeds-from");
             }
-            return SeedList.of(Given.seedsFrom(console, seedsFrom.get()));
+            StudentList students = StudentList.read(console, seedsFrom.get(), column);
+            console.report("read " + seedsFrom.get() + ": " + students.summary());
+            return SeedList.of(students.seeds());
+        } else if (column.isPresent()) {
+            throw new UsageException("--column requires --seeds-from");
         }
         Sweep range = range(scenario);
         return SeedList.range(range.firstSeed(), range.seeds());
@@ -324,6 +335,7 @@ final class SweepCommand implements Callable<Integer> {
         vary.forEach(given -> arguments.add("--vary", given));
         seeds.ifPresent(given -> arguments.add("--seeds", given));
         seedsFrom.ifPresent(given -> arguments.add("--seeds-from", given));
+        column.ifPresent(given -> arguments.add("--column", given));
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));
         return arguments.addAll(common()).build();
     }

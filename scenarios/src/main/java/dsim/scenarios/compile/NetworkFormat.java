@@ -9,6 +9,7 @@ import dsim.network.Latency;
 import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.network.Order;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.model.LinkChange;
 import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.NetworkPlan;
@@ -23,8 +24,8 @@ import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.schema.VariantType;
+import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.SourceRange;
-import dsim.scenarios.yaml.TextFile;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.Encoding;
 import java.io.IOException;
@@ -53,6 +54,8 @@ final class NetworkFormat {
             Parameter.of("values", ValueTypes.maybe(ValueTypes.list(TIME)), "measured latencies");
     private static final Parameter<Optional<String>> FILE =
             Parameter.of("file", ValueTypes.maybe(ValueTypes.TEXT), "file with a measured latency in each line");
+    private static final Parameter<Optional<String>> COLUMN =
+            Parameter.of("column", ValueTypes.maybe(ValueTypes.TEXT), "its column, by name or number from 1");
 
     private static final ValueType<Latency> DISTRIBUTION = new VariantType<>(
             "a latency such as 5ms..20ms",
@@ -68,7 +71,7 @@ final class NetworkFormat {
                             "empirical",
                             RecordType.checked(
                                     "a latency",
-                                    Parameters.of(dist("empirical"), MEASURED, FILE),
+                                    Parameters.of(dist("empirical"), MEASURED, FILE, COLUMN),
                                     NetworkFormat::empirical))));
 
     /** Latency: a range means the uniform distribution; other distributions have names. */
@@ -201,7 +204,7 @@ final class NetworkFormat {
         }
         if (measured.isEmpty()) {
             SourceRange place = mapping.valuePlace(FILE.name());
-            measured = measured(file.orElseThrow(), place, scope);
+            measured = measured(file.orElseThrow(), given.get(COLUMN), place, scope);
             measured.ifPresent(values -> include(values, place, mapping));
         }
         return measured.map(Latency::empirical);
@@ -210,6 +213,7 @@ final class NetworkFormat {
     /** Replaces the file name by the content of the file, so that a replay does not need the file. */
     private static void include(ImmutableList<Duration> latencies, SourceRange place, Tree.Mapping mapping) {
         mapping.remove(FILE.name());
+        mapping.remove(COLUMN.name());
         mapping.put(
                 MEASURED.name(),
                 place,
@@ -220,22 +224,20 @@ final class NetworkFormat {
                                 .collect(ImmutableList.toImmutableList())));
     }
 
-    private static Optional<ImmutableList<Duration>> measured(String file, SourceRange place, Scope scope) {
-        ImmutableList.Builder<Duration> durations = ImmutableList.builder();
-        int number = 0;
+    private static Optional<ImmutableList<Duration>> measured(
+            String file, Optional<String> column, SourceRange place, Scope scope) {
         try {
-            String text = TextFile.decode(scope.files().read(file));
-            for (String line : text.lines().map(String::strip).toList()) {
-                number++;
-                if (!line.isEmpty() && !line.startsWith("#")) {
-                    durations.add(ValueTypes.DURATION.parse(line));
-                }
+            byte[] bytes = scope.files().read(file);
+            if (bytes.length > ResourceLoader.MOST_BYTES) {
+                return scope.refuse(place, "this file exceeds the limit of 16 MiB");
             }
-            return Optional.of(durations.build());
+            LatencyTable table = LatencyTable.parse(SavedText.decode(bytes), column);
+            table.remark().ifPresent(remark -> scope.diagnostics().warning(place, "read " + remark));
+            return Optional.of(table.values());
         } catch (IOException e) {
             return scope.refuse(place, "this file cannot be read");
         } catch (IllegalArgumentException e) {
-            return scope.refuse(place, "line " + number + " of this file: " + e.getMessage());
+            return scope.refuse(place, "this file: " + e.getMessage());
         }
     }
 }

@@ -27,11 +27,12 @@ import java.util.stream.IntStream;
  * The report of a power-law study.
  *
  * @param name the name of the data, such as a file name
+ * @param read what was read from it, and what was left out
  * @param tally the values
  * @param plan the settings of the study
  * @param study the result
  */
-public record PowerLawReport(String name, Tally tally, PowerLawStudy.Plan plan, PowerLawStudy study) {
+public record PowerLawReport(String name, String read, Tally tally, PowerLawStudy.Plan plan, PowerLawStudy study) {
 
     /** The scale as text: discrete or continuous. */
     public String scale() {
@@ -50,6 +51,7 @@ public record PowerLawReport(String name, Tally tally, PowerLawStudy.Plan plan, 
                 new Fact("xmin", "", Value.of(fit.xMin(), 4)),
                 new Fact("ntail", "", fit.tail()),
                 new Fact("n", "", fit.n()),
+                new Fact("read", "", read),
                 new Fact("D", "", Value.of(fit.distance(), 5)),
                 new Fact(
                         "p",
@@ -80,6 +82,7 @@ public record PowerLawReport(String name, Tally tally, PowerLawStudy.Plan plan, 
     private ImmutableList<Fact> words() {
         PowerLawFit fit = study.fit();
         ImmutableList.Builder<Fact> words = ImmutableList.builder();
+        words.add(word("read", read));
         words.add(word(
                 "values",
                 Numbers.grouped(tally.n()) + ", " + Numbers.grouped(tally.distinct()) + " distinct, from "

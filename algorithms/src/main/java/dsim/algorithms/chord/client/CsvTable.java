@@ -2,12 +2,14 @@ package dsim.algorithms.chord.client;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import java.util.ArrayList;
+import dsim.reports.table.CleanTable;
+import dsim.reports.table.Separator;
+import dsim.reports.table.TableException;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TableRows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The rows of a CSV file (RFC 4180) by the key that the course prescribes: the first column followed directly by the fourth. Of rows
@@ -19,9 +21,17 @@ import java.util.regex.Pattern;
 public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, String>> rows) {
 
     private static final int FIRST = 0;
-    private static final int FOURTH = 3;
-    private static final Pattern CELL =
-            Pattern.compile("\\G(?:\"((?:[^\"]++|\"\")*+)\"|([^,\"\r\n]*+))(,|\r\n|\n|\r|\\z)");
+    static final int FOURTH = 3;
+    static final String TOO_NARROW = "at least four columns are needed: the key is the first and the fourth";
+
+    /**
+     * Converts a user's table to the text that {@link #parse} reads.
+     *
+     * @throws IllegalArgumentException with the line if a row is not well formed
+     */
+    public static CleanTable clean(String text) {
+        return KeyedRows.clean(text);
+    }
 
     /**
      * Reads a table with a line of column names.
@@ -29,34 +39,19 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
      * @throws IllegalArgumentException with the line if a row is not well formed
      */
     public static CsvTable parse(String text) {
-        List<List<String>> lines = new ArrayList<>();
-        List<String> line = new ArrayList<>();
-        int end = 0;
-        for (Matcher cell = CELL.matcher(text); end < text.length() && cell.find(); end = cell.end()) {
-            line.add(cell.group(1) == null ? cell.group(2) : cell.group(1).replace("\"\"", "\""));
-            if (!cell.group(3).equals(",")) {
-                lines.add(line);
-                line = new ArrayList<>();
-            }
-        }
-        if (end < text.length()) {
-            throw new IllegalArgumentException("line " + (lines.size() + 1) + ": a quotation mark is not closed");
-        }
-        return new CsvTable(text, rows(lines));
+        return new CsvTable(text, rows(ImmutableList.copyOf(TableRows.verbatim(text, Separator.COMMA))));
     }
 
-    private static ImmutableMap<String, ImmutableMap<String, String>> rows(List<List<String>> lines) {
-        if (lines.isEmpty() || lines.get(0).size() <= FOURTH) {
-            throw new IllegalArgumentException(
-                    "line 1: at least four columns are needed: the key is the first and the fourth");
+    private static ImmutableMap<String, ImmutableMap<String, String>> rows(List<TableRow> lines) {
+        if (lines.isEmpty() || lines.get(0).cells().size() <= FOURTH) {
+            throw new TableException(1, TOO_NARROW);
         }
-        ImmutableList<String> names = ImmutableList.copyOf(lines.get(0));
+        ImmutableList<String> names = lines.get(0).cells();
         Map<String, ImmutableMap<String, String>> rows = new LinkedHashMap<>();
         for (int i = 1; i < lines.size(); i++) {
-            List<String> cells = lines.get(i);
+            List<String> cells = lines.get(i).cells();
             if (cells.size() != names.size()) {
-                throw new IllegalArgumentException(
-                        "line " + (i + 1) + ": " + cells.size() + " columns, not " + names.size());
+                throw new TableException(lines.get(i).line(), cells.size() + " columns, not " + names.size());
             }
             Map<String, String> others = new LinkedHashMap<>();
             for (int column = 0; column < cells.size(); column++) {

@@ -156,7 +156,8 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         if (file.isPresent()) {
             MessageFile<M> messages =
                     read(file.get(), () -> mode.offlineMessages().orElseThrow().apply(config, file.get()));
-            return offline(session, read(scenario.set(OfflineRun.clock(messages)), seed), messages, observer);
+            return offline(
+                    session, read(scenario.set(OfflineRun.clock(messages)), seed), file.get(), messages, observer);
         }
         LivePlan plan = LivePlan.of(reading);
         mode.sampleRequest()
@@ -260,7 +261,8 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         }
     }
 
-    private int offline(LiveSession session, ParseResult reading, MessageFile<M> messages, LiveObserver observer) {
+    private int offline(
+            LiveSession session, ParseResult reading, InputFile file, MessageFile<M> messages, LiveObserver observer) {
         Scenario scenario = reading.orThrow();
         try (Interruption interruption = new Interruption(console)) {
             TraceSink narration = files.isJson() ? event -> {} : new Narration(scenario, console.out());
@@ -271,6 +273,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             RunReport report =
                     new RunReport(result).sections(observer.sections()).wallMillis(wallMillis);
             report.fact(new Fact("file", "", value(OFFLINE)));
+            file.summary().ifPresent(summary -> report.fact(new Fact("read", "read", summary)));
             report.fact(new Fact("malformedDatagrams", "", messages.malformed()));
             if (messages.malformed() > 0) {
                 report.fact(new Fact("malformed", "not messages", messages.malformed()));

@@ -1,12 +1,8 @@
 package dsim.scenarios.cli.option;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
-import dsim.random.Seed;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
@@ -14,7 +10,6 @@ import dsim.scenarios.model.Sweep;
 import dsim.scenarios.schema.Scalar;
 import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +17,6 @@ import java.util.Optional;
 
 /** Parses values of options in the syntax of scenarios. */
 public final class Given {
-
-    private static final Splitter CELLS = Splitter.on(CharMatcher.anyOf(",;\t"))
-            .trimResults(CharMatcher.whitespace().or(CharMatcher.is('"')));
 
     private Given() {}
 
@@ -67,39 +59,6 @@ public final class Given {
             throw new UsageException("--seeds " + text + ": at most " + most);
         }
         return range;
-    }
-
-    /**
-     * Reads the seeds of a CSV file, one per line: the first cell such as {@code su:1234567}, or else the first number. The
-     * first line may be a header.
-     *
-     * @return the seeds with their source text
-     * @throws UsageException if a line has no seed, or repeats an earlier one
-     */
-    public static ImmutableMap<Seed, String> seedsFrom(Console console, String file) {
-        Map<Seed, String> seeds = new LinkedHashMap<>();
-        ImmutableList<String> lines = new InputFile(console, file, 16, "expected a file with a seed in each line")
-                .text()
-                .lines()
-                .collect(ImmutableList.toImmutableList());
-        for (int i = 0; i < lines.size(); i++) {
-            ImmutableList<String> cells = CELLS.splitToStream(lines.get(i))
-                    .filter(cell -> cell.matches("su:[0-9]+|[0-9]+"))
-                    .sorted(Comparator.comparing(cell -> !cell.startsWith("su:")))
-                    .collect(ImmutableList.toImmutableList());
-            String place = "'" + file + "', line " + (i + 1) + ": ";
-            if (!cells.isEmpty()) {
-                if (seeds.putIfAbsent(value("--seeds-from", ValueTypes.SEED, cells.get(0)), cells.get(0)) != null) {
-                    throw new UsageException(place + cells.get(0) + " is a duplicate of an earlier line");
-                }
-            } else if (i > 0 && !lines.get(i).isBlank()) {
-                throw new UsageException(place + "missing seed, such as su:1234567");
-            }
-        }
-        if (seeds.isEmpty()) {
-            throw new UsageException("'" + file + "' contains no seeds such as su:1234567");
-        }
-        return ImmutableMap.copyOf(seeds);
     }
 
     /** The seed that overrides that of the file: {@code --seed}, or {@code DSIM_SEED} unless {@code --set} sets a seed. */

@@ -1,13 +1,12 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.base.Suppliers;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,6 +23,8 @@ public final class InputFile implements dsim.algorithm.InputFile {
 
     /** The content, read only once because the file may be a pipe. */
     private final Supplier<byte[]> content = Suppliers.memoize(this::read);
+
+    private Optional<String> summary = Optional.empty();
 
     /**
      * Creates an input file. It is read on demand.
@@ -55,22 +56,41 @@ public final class InputFile implements dsim.algorithm.InputFile {
         return content.get();
     }
 
+    @Override
+    public void summarize(String read) {
+        summary = Optional.of(read);
+    }
+
+    /** What the reader of the file has said about it. */
+    public Optional<String> summary() {
+        return summary;
+    }
+
     private byte[] read() {
         int most = mebibytesMax << 20;
         byte[] bytes;
-        try (InputStream in = name.equals("-")
-                ? System.in
-                : Files.newInputStream(console.directory().resolve(name))) {
+        Path path = console.directory().resolve(name);
+        try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(path)) {
+            if (Files.isRegularFile(path) && Files.size(path) > most) {
+                throw tooLarge();
+            }
             bytes = in.readNBytes(most + 1);
+        } catch (OutOfMemoryError e) { // the size of a pipe is not known beforehand
+            throw new UsageException("'" + name + "' does not fit into memory: the limit is " + mebibytesMax
+                    + " MiB, if -Xmx gives Java enough");
         } catch (NoSuchFileException e) {
             throw new UsageException("no such file: '" + name + "'; " + sense);
         } catch (IOException e) {
             throw new UsageException("'" + name + "' cannot be read: " + IoErrors.of(e));
         }
         if (bytes.length > most) {
-            throw new UsageException("'" + name + "' has more than " + mebibytesMax + " MiB; " + sense);
+            throw tooLarge();
         }
         return bytes;
+    }
+
+    private UsageException tooLarge() {
+        return new UsageException("'" + name + "' has more than " + mebibytesMax + " MiB; " + sense);
     }
 
     @Override
@@ -89,9 +109,9 @@ public final class InputFile implements dsim.algorithm.InputFile {
     @Override
     public String text() {
         try {
-            return TextFile.decode(bytes());
-        } catch (CharacterCodingException e) {
-            throw new UsageException("'" + name + "' is not UTF-8 text; " + sense);
+            return SavedText.decode(bytes());
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("'" + name + "' is " + e.getMessage() + (sense.isEmpty() ? "" : "; " + sense));
         }
     }
 }

@@ -9,11 +9,13 @@ import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Status;
 import dsim.document.Table;
+import dsim.random.Seed;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.run.BrokenRecordException;
@@ -73,10 +75,18 @@ public final class Submissions {
         }
     }
 
-    private record Row(Path record, String seed, Finding finding) {}
+    private record Row(String record, String seed, Finding finding) {
 
-    /** Replays all records and reports one row for each. */
-    public Document report(List<Path> records) throws IOException {
+        Row rejected(String reason) {
+            return new Row(
+                    record,
+                    seed,
+                    Finding.rejected(finding.reason().isEmpty() ? reason : finding.reason() + "; " + reason));
+        }
+    }
+
+    /** Replays all records and reports one row for each, and for each student without a record. */
+    public Document report(List<Path> records, Optional<StudentList> students) throws IOException {
         ParseResult reading = read(Optional.empty());
         if (reading.scenario().isEmpty()) {
             throw new UsageException(
@@ -90,6 +100,14 @@ public final class Submissions {
         for (Path record : records) {
             rows.add(row(record, reading.orThrow().name()));
         }
+        SeedOwners owners = new SeedOwners(students);
+        rows.forEach(row -> owners.add(row.record(), row.seed()));
+        rows.replaceAll(row ->
+                owners.objection(row.record(), row.seed()).map(row::rejected).orElse(row));
+        List<Seed> missing = owners.missing();
+        missing.forEach(
+                seed -> rows.add(new Row("", seed.text(), Finding.rejected("missing: no record has this seed"))));
+        Optional<SeedOwners> names = students.map(list -> owners);
         Multiset<Status> counts = ImmutableMultiset.copyOf(
                 Lists.transform(rows, row -> row.finding().status()));
         int unverifiable = counts.count(Status.INCONCLUSIVE);
@@ -99,19 +117,26 @@ public final class Submissions {
                         .filter(counts::contains)
                         .findFirst()
                         .orElse(Status.PASS),
-                counts.count(Status.PASS) + " of " + rows.size() + " records accepted"
+                counts.count(Status.PASS) + " of " + records.size() + " records accepted"
+                        + (missing.isEmpty() ? "" : ", " + missing.size() + " missing")
                         + (unverifiable == 0 ? "" : ", " + unverifiable + " not verifiable by this version"),
-                ImmutableList.of(
-                        table("", rows, status -> status == Status.INCONCLUSIVE ? "open" : status == Status.PASS)),
-                Optional.of(table("records", rows, status -> status == Status.PASS)),
+                ImmutableList.of(table(
+                        "", rows, names, status -> status == Status.INCONCLUSIVE ? "open" : status == Status.PASS)),
+                Optional.of(table("records", rows, names, status -> status == Status.PASS)),
                 ImmutableList.of());
     }
 
-    private static Table table(String key, List<Row> rows, Function<Status, Object> result) {
-        return Table.of(key, "Records", rows)
+    private static Table table(
+            String key, List<Row> rows, Optional<SeedOwners> names, Function<Status, Object> result) {
+        Table.Columns<Row> table = Table.of(key, "Records", rows)
                 .words("record", "record", Row::record)
-                .words("seed", "seed", Row::seed)
-                .words("isAccepted", "result", row -> result.apply(row.finding().status()))
+                .words("seed", "seed", Row::seed);
+        names.ifPresent(owners -> table.words(
+                "student", "student", row -> owners.student(row.seed()).orElse("")));
+        return table.words(
+                        "isAccepted",
+                        "result",
+                        row -> result.apply(row.finding().status()))
                 .with(Column.below("reason", "reason"), row -> row.finding().reason())
                 .build();
     }
@@ -125,9 +150,9 @@ public final class Submissions {
         try {
             StoredRecord stored = RecordedRun.open(console, record);
             seed = line(String.valueOf(stored.fields().get("definition")), SEED).replace("\"", "");
-            return new Row(record, seed, check(record, stored, name, seed));
+            return new Row(record.toString(), seed, check(record, stored, name, seed));
         } catch (BrokenRecordException | UsageException e) {
-            return new Row(record, seed, Finding.rejected(String.valueOf(e.getMessage())));
+            return new Row(record.toString(), seed, Finding.rejected(String.valueOf(e.getMessage())));
         }
     }
 

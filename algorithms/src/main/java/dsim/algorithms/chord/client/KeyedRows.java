@@ -1,0 +1,144 @@
+package dsim.algorithms.chord.client;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.document.Numbers;
+import dsim.reports.table.Cells;
+import dsim.reports.table.CleanTable;
+import dsim.reports.table.Comments;
+import dsim.reports.table.Separator;
+import dsim.reports.table.TableException;
+import dsim.reports.table.TableKind;
+import dsim.reports.table.TableOptions;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TableRows;
+import dsim.reports.table.TextTable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Brings a user's table into the form of a {@link CsvTable}. Cells are text: in a full row, none is a comment, a total or a missing value. */
+final class KeyedRows {
+
+    private static final TableKind KIND =
+            new TableKind(row -> row.cells().size() > CsvTable.FOURTH, "(player)?id|year");
+
+    private KeyedRows() {}
+
+    static CleanTable clean(String text) {
+        Separator separator = TextTable.read(text, KIND, new TableOptions(true, Optional.empty()))
+                .separator();
+        String lines = separator == Separator.BLANKS ? text.replaceAll("\r\n?", "\n") : text;
+        List<TableRow> all =
+                ImmutableList.copyOf(Iterables.filter(TableRows.of(lines, separator), row -> !isComment(row)));
+        int size = TableRow.usualSize(all);
+        int width = all.stream()
+                .filter(row -> row.cells().size() == size)
+                .mapToInt(TableRow::width)
+                .max()
+                .orElse(0);
+        int titles = Iterables.indexOf(
+                all,
+                row -> row.width() > CsvTable.FOURTH
+                        && 3 * row.filled() > 2 * width
+                        && (separator != Separator.BLANKS || row.width() <= width));
+        if (titles < 0) {
+            throw new TableException(1, CsvTable.TOO_NARROW);
+        }
+        TableRow first = all.get(titles);
+        boolean hasHeader = !Cells.isNumber(first.cell(CsvTable.FOURTH));
+        List<TableRow> rows = hasHeader
+                ? all.stream()
+                        .skip(titles)
+                        .filter(row -> !row.cells().equals(first.cells()))
+                        .toList()
+                : all.stream()
+                        .dropWhile(row -> !Cells.isNumber(row.cell(CsvTable.FOURTH)))
+                        .toList();
+        List<String> names = new ArrayList<>(hasHeader ? first.cells() : Collections.nCopies(size, ""));
+        if (hasHeader && names.size() == width - 1 && TableRow.areNumbered(rows)) {
+            names.add(0, ""); // R's row names
+        }
+        List<Integer> columns = columns(names, rows, hasHeader);
+        if (columns.size() <= CsvTable.FOURTH) {
+            throw new TableException(first.line(), CsvTable.TOO_NARROW);
+        }
+        return written(names, columns, rows, all.size() - rows.size());
+    }
+
+    private static CleanTable written(List<String> names, List<Integer> columns, List<TableRow> rows, int skipped) {
+        List<String> header = distinct(Lists.transform(columns, names::get));
+        StringBuilder csv = new StringBuilder(line(header));
+        Set<String> keys = new LinkedHashSet<>();
+        for (TableRow row : rows) {
+            List<String> cells = new ArrayList<>(Lists.transform(columns, row::cell));
+            if (Cells.key(header.get(CsvTable.FOURTH)).equals("year")) {
+                cells.set(CsvTable.FOURTH, Cells.withoutPointZero(cells.get(CsvTable.FOURTH)));
+            }
+            if (row.width() > names.size() || row.cells().size() <= Collections.max(columns)) {
+                throw new TableException(row.line(), row.cells().size() + " columns, not " + names.size());
+            }
+            keys.add(cells.get(0) + cells.get(CsvTable.FOURTH));
+            csv.append(line(cells));
+        }
+        return new CleanTable(
+                csv.toString(),
+                "key " + Cells.shown(header.get(0)) + " and " + Cells.shown(header.get(CsvTable.FOURTH))
+                        + ": " + Numbers.counted(rows.size(), "row") + " with " + Numbers.counted(keys.size(), "key")
+                        + ", "
+                        + Numbers.counted(skipped, "line") + " of titles and names");
+    }
+
+    private static boolean isComment(TableRow row) {
+        return row.width() <= CsvTable.FOURTH
+                && Comments.removed(row.cell(0)).isBlank()
+                && !row.cell(0).isEmpty();
+    }
+
+    /** The columns without an unnamed index and empty margins, with those of the key as the first and the fourth. */
+    private static List<Integer> columns(List<String> names, List<TableRow> rows, boolean hasHeader) {
+        List<Integer> columns =
+                new ArrayList<>(IntStream.range(0, names.size()).boxed().toList());
+        columns.removeIf(column -> names.get(column).isEmpty()
+                && (column == 0 || column > CsvTable.FOURTH)
+                && rows.stream()
+                        .map(row -> row.cell(column))
+                        .allMatch(cell -> cell.isEmpty() || hasHeader && column == 0 && Cells.isDigits(cell)));
+        int id = Iterables.indexOf(names, name -> Cells.key(name).matches("(player)?id"));
+        int year = Iterables.indexOf(names, name -> Cells.key(name).equals("year"));
+        if (columns.size() > CsvTable.FOURTH
+                && columns.indexOf(id) > 0
+                && year >= 0
+                && columns.indexOf(year) != CsvTable.FOURTH) {
+            columns.removeAll(List.of(id, year));
+            columns.add(0, id);
+            columns.add(CsvTable.FOURTH, year);
+        }
+        return columns;
+    }
+
+    /** Names under which no cell replaces another. */
+    private static List<String> distinct(List<String> names) {
+        Set<String> seen = new LinkedHashSet<>();
+        List<String> distinct = new ArrayList<>();
+        for (String name : names) {
+            distinct.add(
+                    !name.isEmpty() && seen.add(name) ? name : (name + " column " + (distinct.size() + 1)).strip());
+        }
+        return distinct;
+    }
+
+    private static String line(List<String> cells) {
+        return cells.stream()
+                .map(cell ->
+                        CharMatcher.anyOf(",\"\r\n").matchesAnyOf(cell) ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
+                .collect(Collectors.joining(",", "", "\n"));
+    }
+}

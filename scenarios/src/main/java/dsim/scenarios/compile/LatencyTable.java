@@ -1,0 +1,110 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.reports.table.Cells;
+import dsim.reports.table.DecimalMark;
+import dsim.reports.table.Separator;
+import dsim.reports.table.TableException;
+import dsim.reports.table.TableKind;
+import dsim.reports.table.TableOptions;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TextTable;
+import dsim.reports.table.TimeUnits;
+import dsim.scenarios.schema.ListType;
+import dsim.scenarios.schema.ValueTypes;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Measured latencies in a table. Their unit stands in each cell or in the name of the column.
+ *
+ * @param remark what was read, if the file has more than these values
+ */
+record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
+
+    private static final String NAMES = "(latenc|delay|rtt|ping).*";
+    private static final TableKind KIND =
+            new TableKind(row -> row.has(cell -> Cells.isNumber(cell) || hasUnit(cell)), NAMES);
+
+    /**
+     * Reads a table.
+     *
+     * @param given the name or number of the column
+     * @throws TableException if a cell is not a duration, or several columns may be meant
+     */
+    static LatencyTable parse(String text, Optional<String> given) {
+        TextTable table = TextTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
+        int column = given.map(table::column).orElseGet(() -> column(table));
+        boolean isScenarioSyntax = table.separator() == Separator.NONE
+                && !table.hasHeader()
+                && table.sample().stream().noneMatch(row -> row.cell(0).contains(","));
+        DecimalMark mark = isScenarioSyntax ? DecimalMark.POINT : table.decimalMark(List.of(column));
+        String unit = TimeUnits.ofColumn(table.name(column)).orElse("");
+        List<Duration> values = new ArrayList<>();
+        for (TableRow row : table.rows()) {
+            if (values.size() == ListType.ENTRIES_MAX) {
+                throw new TableException(row.line(), "at most " + ListType.ENTRIES_MAX + " latencies");
+            } else if (!Cells.isMissing(row.cell(column))) {
+                values.add(duration(row.line(), row.cell(column), mark, unit));
+            }
+        }
+        boolean isAll = table.separator() == Separator.NONE && values.size() == Iterables.size(table.rows());
+        return new LatencyTable(
+                ImmutableList.copyOf(values),
+                isAll ? Optional.empty() : Optional.of(table.summary(List.of(column), values.size())));
+    }
+
+    private static int column(TextTable table) {
+        List<Integer> times = new ArrayList<>(table.columnsOf(LatencyTable::hasUnit));
+        List<Integer> numbers = table.columnsOf(Cells::isNumber);
+        List<Integer> named = table.columnsNamed(NAMES);
+        numbers.stream()
+                .filter(column -> named.contains(column)
+                        || TimeUnits.ofColumn(table.name(column)).isPresent())
+                .forEach(times::add);
+        if (times.stream().anyMatch(named::contains)) {
+            times.retainAll(named);
+        }
+        return table.separator() == Separator.NONE
+                ? 0
+                : table.only(
+                        times.isEmpty() ? numbers : times,
+                        "the latencies",
+                        "choose with 'column: NAME' or 'column: N'");
+    }
+
+    private static boolean hasUnit(String cell) {
+        return Cells.isNumber(Cells.amount(cell)) && Cells.unit(cell).matches("[num\u00b5\u03bc]?s|min|h|d");
+    }
+
+    /** Programs write more decimals than a nanosecond has; they are rounded. */
+    private static Duration duration(int line, String cell, DecimalMark mark, String unitOfColumn) {
+        Optional<BigDecimal> amount =
+                mark.plain(Cells.amount(cell)).map(BigDecimal::new).filter(number -> number.signum() > 0);
+        String unit =
+                Cells.unit(cell).isEmpty() ? unitOfColumn : Cells.unit(cell).replaceFirst("[\u00b5\u03bc]", "u");
+        if (amount.isPresent() && unit.isEmpty()) {
+            throw new TableException(
+                    line, Cells.shown(cell) + " has no unit: write 12ms, or name the column 'latency (ms)'");
+        }
+        try {
+            if (amount.isEmpty()) {
+                return ValueTypes.DURATION.parse(mark.plain(Cells.amount(cell))
+                        .map(number -> number + unit)
+                        .orElse(cell));
+            }
+            BigDecimal nanos = amount.get()
+                    .multiply(BigDecimal.valueOf(
+                            ValueTypes.DURATION.parse("1" + unit).toNanos()));
+            return ValueTypes.DURATION.parse(
+                    nanos.setScale(0, RoundingMode.HALF_EVEN).toPlainString() + "ns");
+        } catch (IllegalArgumentException e) {
+            throw new TableException(line, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dsim.scenarios.cli.option;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithms.chord.client.CsvTable;
+import dsim.algorithms.pricefeed.QuoteScript;
+import dsim.reports.stats.Tally;
+import dsim.reports.table.NumberColumns;
+import dsim.reports.table.NumberSample;
+import dsim.reports.table.TableException;
+import dsim.scenarios.study.EdgeList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In the tables of these tests, a tilde is a line break. */
+class TableReadersTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1234567~2345678",
+                "name,number~Ada,\"1,234,567\"~Bob,\"2,345,678\"",
+                "1;1.234.567;Ada~2;2.345.678;Bob",
+                "1234567,Ada,3~2345678,Bob,4",
+                "Class of 2026~~#,Full name,Student #~1,Ada Byron,1234567~2,Bob Reed,2345678",
+                ",phone,Student ID~0,5551234,1234567.0~1,5554321,2345678.0",
+                "Ada King Byron 1234567~Bob 2345678",
+                "Byron, Ada\t1234567~Reed, Bob\t2345678",
+                "name,number~Byron, Ada,1234567~Bob,2345678",
+                "Year,2026~name,number~Ada,1234567~Bob,2345678",
+            })
+    void readsStudents(String text) {
+        assertEquals(
+                List.of("1234567", "2345678"),
+                StudentList.parse(text.replace('~', '\n'), Optional.empty())
+                        .seeds()
+                        .values()
+                        .asList(),
+                text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Ada,1234567,5551234~Bob,2345678,5554321",
+                "name,number~Ada,1,234,567~Bob,2,345,678",
+                "Ada,1,234,567~Bob,2,345,678",
+                "1,Ada,s1234567~2,Bob,s2345678",
+                "name,number~Ada,1.23457E+11",
+                "name,number~Ada,~Bob,2345678",
+                "name,number~Ada,1234567~Bob,unknown~Cid,2345678",
+                "Ada,12345x7~Bob,2345678~Cid,3456789",
+                "1234567~#N/A",
+            })
+    void refusesDoubtfulStudents(String text) {
+        assertThrows(TableException.class, () -> StudentList.parse(text.replace('~', '\n'), Optional.empty()), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "127.0.0.1 5001 # first~localhost,5002",
+                "My seeds~~Port;Note;IP~5001;in the lab;127.0.0.1~5002;;localhost",
+                ",seed~0,\"127.0.0.1:5001\"~1,localhost : 5002,~2,localhost:5002",
+                "Seeds 2026~address~127.0.0.1:5001~localhost:5002",
+            })
+    void readsAddresses(String text) {
+        assertEquals(
+                List.of("127.0.0.1:5001", "localhost:5002"),
+                AddressList.parse(text.replace('~', '\n')).lines().keySet().asList(),
+                text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Id,Source,Target,Type,Weight~0,a,b,Undirected,1.0~1,a,c,Undirected,1.0~2,a,d,Undirected,1.0",
+                "a b {}~a c {'weight': 2, 'colour': 'red'}~a d {}",
+                "# Nodes: 4 Edges: 5~# FromNodeId\tToNodeId~0\t1~1\t0~0\t2~0\t3~3\t3",
+                "from;to~1;2~1;3~4;1",
+            })
+    void readsTheEdgesOfAStar(String form) {
+        String text = form.replace('~', '\n');
+
+        Tally degrees = EdgeList.degrees(text).tally();
+
+        assertTrue(EdgeList.isEdgeList(text));
+        assertEquals(List.of(4L, 3L, 3.0), List.of(degrees.n(), degrees.count(0), degrees.value(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Monday~PRICE;Quote;Base;Time (ms);~1,1;USD;EUR;0;~1.350,5;KRW;USD;300;",
+                ",time,base,quote,price~0,0.0,EUR,USD,1.1~1,0.30000000000000004,USD,KRW,\"1,350.5\"",
+                "0 EUR USD 1,1~0,3  USD KRW 1350,5",
+                "time base quote price~1 0 EUR USD 1.1~2 0.3 USD KRW 1350.5",
+                "EUR,USD,1.1~300ms,USD,KRW,1350.5",
+            })
+    void readsPrices(String text) {
+        assertEquals(
+                QuoteScript.parse("0,EUR,USD,1.1\n0.3,USD,KRW,1350.5"),
+                QuoteScript.parse(QuoteScript.clean(text.replace('~', '\n')).text()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Players,,,,~id,name,team,year,note~~#7,\"Reed, Bob\",Elks,2002,",
+                ";id;name;team;year;note;~0;#7;Reed, Bob;Elks;2002;;~;;;;;;",
+                "year\tname\tid\tteam\tnote~2002\tReed, Bob\t#7\tElks\t",
+            })
+    void readsPlayers(String text) {
+        assertEquals(
+                ImmutableMap.of("#72002", ImmutableMap.of("name", "Reed, Bob", "team", "Elks", "note", "")),
+                CsvTable.parse(CsvTable.clean(text.replace('~', '\n')).text()).rows());
+    }
+
+    /** Fuzzing: {@code -Dfuzz.texts=N} tries more. */
+    @Test
+    void readsOrRefusesAnyText() {
+        List<String> pieces = Splitter.on('|')
+                .splitToList(
+                        "\n|\n|\n|\r|,|,|,|;|\t| |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|\0|\ufffe|\uffff|😀");
+        List<Function<String, Object>> readers = List.of(
+                text -> new NumberSample(
+                                NumberColumns.find(text, Optional.empty(), text.length() % 2 == 0, Optional.empty()),
+                                false)
+                        .summary(),
+                text -> StudentList.parse(text, Optional.empty()),
+                text -> CsvTable.parse(CsvTable.clean(text).text()),
+                AddressList::parse,
+                EdgeList::degrees,
+                EdgeList::isEdgeList,
+                QuoteScript::clean);
+        for (int seed = 0; seed < Integer.getInteger("fuzz.texts", 2000); seed++) {
+            String text = new SplittableRandom(seed)
+                    .ints(seed % 40, 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining());
+            for (Function<String, Object> reader : readers) {
+                try {
+                    assertNotNull(reader.apply(text));
+                } catch (RuntimeException e) {
+                    assertTrue(
+                            e instanceof TableException || e.toString().contains("contains no quotes"),
+                            "seed " + seed + ": " + Throwables.getStackTraceAsString(e));
+                }
+            }
+        }
+    }
+}
