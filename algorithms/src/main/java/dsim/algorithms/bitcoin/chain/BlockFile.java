@@ -2,8 +2,10 @@ package dsim.algorithms.bitcoin.chain;
 
 import com.google.common.collect.ImmutableList;
 import dsim.codec.MalformedMessageException;
+import dsim.reports.table.SavedText;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -108,15 +110,13 @@ public record BlockFile(Optional<BitcoinNetwork> network, ImmutableList<ByteBuff
 
     /** Decodes hexadecimal digits, if the file contains nothing else. */
     private static byte[] unpacked(byte[] content) {
-        StringBuilder digits = new StringBuilder();
-        for (byte each : content) {
-            if (Character.digit(each, 16) >= 0) {
-                digits.append((char) each);
-            } else if (!Character.isWhitespace(each)) {
-                return content;
-            }
+        Charset charset = SavedText.unicode(content);
+        if (new String(content, 0, Math.min(content.length, 80), charset).indexOf('\0') >= 0) {
+            return content; // spares decoding a large binary file
         }
-        return digits.length() % 2 == 0 && digits.length() > 0 ? HexFormat.of().parseHex(digits) : content;
+        return SavedText.hexDigits(new String(content, charset))
+                .map(digits -> HexFormat.of().parseHex(digits))
+                .orElse(content);
     }
 
     /**
