@@ -58,7 +58,7 @@ public final class Submissions {
      * The result for one record.
      *
      * @param status passed if accepted, failed if rejected, and inconclusive if this version cannot tell
-     * @param reason a clause; empty if the record is accepted
+     * @param reason a clause; empty if the record is accepted without a remark
      */
     private record Finding(Status status, String reason) {
 
@@ -77,11 +77,12 @@ public final class Submissions {
 
     private record Row(String record, String seed, Finding finding) {
 
-        Row rejected(String reason) {
-            return new Row(
-                    record,
-                    seed,
-                    Finding.rejected(finding.reason().isEmpty() ? reason : finding.reason() + "; " + reason));
+        /** This row with an objection to its seed, unless it is rejected already. */
+        Row flagged(String objection, boolean rejects) {
+            String reason = finding.reason().isEmpty() ? objection : finding.reason() + "; " + objection;
+            return finding.status() == Status.FAIL
+                    ? this
+                    : new Row(record, seed, new Finding(rejects ? Status.FAIL : finding.status(), reason));
         }
     }
 
@@ -102,8 +103,11 @@ public final class Submissions {
         }
         SeedOwners owners = new SeedOwners(students);
         rows.forEach(row -> owners.add(row.record(), row.seed()));
-        rows.replaceAll(row ->
-                owners.objection(row.record(), row.seed()).map(row::rejected).orElse(row));
+        String common = reading.orThrow().seed().text(); // a whole class may be told to run the scenario as it is
+        rows.replaceAll(row -> owners.objection(row.record(), row.seed())
+                .map(objection -> row.flagged(
+                        objection, students.isPresent() || !row.seed().equals(common)))
+                .orElse(row));
         List<Seed> missing = owners.missing();
         missing.forEach(
                 seed -> rows.add(new Row("", seed.text(), Finding.rejected("missing: no record has this seed"))));
