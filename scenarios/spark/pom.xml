@@ -55,10 +55,6 @@
           <artifactId>icu4j</artifactId>
         </exclusion>
         <exclusion>
-          <groupId>com.google.crypto.tink</groupId>
-          <artifactId>tink</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>org.apache.curator</groupId>
           <artifactId>*</artifactId>
         </exclusion>

@@ -34,7 +34,10 @@ public record GroupContext<C>(
 
     /** All nodes that run the same algorithm, in the order of the scenario. */
     public ImmutableList<Address> allNodes() {
-        return groups.values().stream().flatMap(ImmutableList::stream).collect(ImmutableList.toImmutableList());
+        // Actors often ask for it, each for itself: one group needs no copy.
+        return groups.size() == 1
+                ? groups.values().asList().get(0)
+                : groups.values().stream().flatMap(ImmutableList::stream).collect(ImmutableList.toImmutableList());
     }
 
     /** The nodes of this group, in order. */

@@ -3,6 +3,7 @@ package dsim.spark;
 import dsim.scenarios.cluster.Cluster;
 import dsim.scenarios.cluster.ClusterException;
 import java.util.List;
+import java.util.Map;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.package$;
@@ -18,17 +19,17 @@ public final class SparkCluster implements Cluster {
      * Connects to a cluster. System properties {@code spark.*} add to the configuration.
      *
      * @param master such as {@code spark://127.0.0.1:7077}
-     * @param ownHost the address at which the cluster can reach this machine
+     * @param defaults the settings that no system property has
      * @param jars what the tasks need
      * @throws ClusterException if the master does not accept this program
      */
-    public SparkCluster(String master, String ownHost, List<String> jars) {
+    public SparkCluster(String master, Map<String, String> defaults, List<String> jars) {
         this.master = master;
-        SparkConf settings = new SparkConf()
-                .setMaster(master)
-                .setAppName("dsim")
-                .setJars(jars.toArray(String[]::new))
-                .setIfMissing("spark.driver.host", ownHost)
+        SparkConf settings = new SparkConf();
+        defaults.forEach(settings::setIfMissing);
+        settings.setMaster(master)
+                .set("spark.jars", String.join(",", jars) + "," + settings.get("spark.jars", ""))
+                .setIfMissing("spark.app.name", "dsim")
                 .setIfMissing("spark.ui.enabled", "false")
                 .set("spark.executor.userClassPathFirst", "true"); // dsim's versions of libraries that Spark has, too
         try {
@@ -47,14 +48,12 @@ public final class SparkCluster implements Cluster {
 
     @Override
     public int processors() {
-        if (isClosed) {
+        if (isClosed || context.sc().isStopped()) {
             return 0;
-        } else if (context.sc().isStopped()) {
-            throw refused(new IllegalStateException("Spark stopped the run"));
         }
         boolean hasExecutor =
                 context.sc().statusTracker().getExecutorInfos().length > 1; // the first one is this process
-        return hasExecutor ? context.defaultParallelism() : 0;
+        return hasExecutor || context.isLocal() ? context.defaultParallelism() : 0;
     }
 
     @Override

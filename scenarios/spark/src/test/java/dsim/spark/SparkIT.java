@@ -98,13 +98,43 @@ class SparkIT {
                 Files.readString(directory.resolve("there/runs.csv")));
     }
 
+    /** The application starts without an executor, and with a standby master that is down. */
+    @Test
+    void usesAWorkerThatJoinsLateUnderDynamicAllocation() throws IOException, InterruptedException {
+        String master = daemon(MASTER, "master.Master").group(1);
+        Path events = Files.createDirectory(directory.resolve("events"));
+        Files.writeString(
+                directory.resolve("spark-defaults.conf"),
+                "spark.dynamicAllocation.enabled true\nspark.executor.cores 1\nspark.eventLog.enabled true\nspark.eventLog.dir "
+                        + events.toUri());
+
+        Process there = sweep("there", "--on", master.replace("//", "//127.0.0.1:1,"));
+        assertTrue(there.errorReader(StandardCharsets.UTF_8).lines().anyMatch(line -> line.contains("waiting for")));
+        daemon(REGISTERED, "worker.Worker", "--cores", "1", "--memory", "1g", "--work-dir", "late", master);
+
+        assertEquals(text(sweep("here")), text(there));
+        assertEquals(1, there.waitFor());
+        try (Stream<Path> logs = Files.list(events)) {
+            assertEquals(1, logs.count(), "the configuration was used");
+        }
+    }
+
+    @Test
+    void passesOtherMasterUrlsToSpark() throws IOException {
+        assertEquals(text(sweep("here")), text(sweep("there", "--on", "local[2]")));
+    }
+
     private Process sweep(String folder, String... options) throws IOException {
         Files.writeString(Files.createDirectory(directory.resolve(folder)).resolve("dice.yaml"), SCENARIO);
         List<String> command = new ArrayList<>(List.of("-Dspark.executor.memory=512m", "-jar", PROGRAM.toString()));
         command.addAll(List.of("--algorithms", "../dice.jar", "sweep", "dice.yaml", "--seeds", "1..400"));
         command.addAll(List.of("--csv", "runs.csv"));
         command.addAll(List.of(options));
-        return java(command).directory(directory.resolve(folder).toFile()).start();
+        ProcessBuilder builder =
+                java(command).directory(directory.resolve(folder).toFile());
+        builder.environment().put("SPARK_CONF_DIR", directory.toString());
+        builder.environment().put("SPARK_LOCAL_IP", "127.0.0.1");
+        return builder.start();
     }
 
     private static String text(Process process) throws IOException {
@@ -114,6 +144,7 @@ class SparkIT {
     /** Starts a part of Spark at any free port, and waits for a line of its log. */
     private Matcher daemon(Pattern ready, String type, String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of("-cp", SPARK.resolve("jars") + "/*"));
+        command.add("-Dspark.master.rest.enabled=false");
         command.add("org.apache.spark.deploy." + type);
         command.addAll(List.of("--host", "127.0.0.1", "--port", "0", "--webui-port", "0"));
         command.addAll(List.of(options));

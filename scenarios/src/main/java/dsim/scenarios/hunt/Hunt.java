@@ -86,7 +86,7 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
         SortedMap<Long, Failure> failures = new TreeMap<>();
         AtomicLong next = new AtomicLong();
         WorkerPool.work(
-                executor.jobs(),
+                executor::jobs,
                 () -> next.get() < seeds && !isOver.getAsBoolean() && !(isSearch && !failures.isEmpty())
                         ? Optional.of(batch(next, executor))
                         : Optional.empty(),

@@ -13,7 +13,7 @@ public interface RunExecutor extends AutoCloseable {
     /** Extracts from the result of a run what a study needs. Other processes receive it by serialization. */
     interface Extract<R extends Serializable> extends Function<RunResult, R>, Serializable {}
 
-    /** The number of batches to execute at a time. */
+    /** The number of batches to execute at a time. It changes as machines come and go. */
     int jobs();
 
     /** The maximum number of runs in a batch. */

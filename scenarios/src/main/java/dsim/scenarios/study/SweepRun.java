@@ -48,7 +48,7 @@ public final class SweepRun {
      */
     public static SweepResult of(SweepPlan plan, RunExecutor executor, Journal journal, Watch watch) {
         SweepRun sweep = new SweepRun(plan, executor, journal, watch);
-        WorkerPool.work(executor.jobs(), sweep::next, sweep::run, sweep::onFinished);
+        WorkerPool.work(executor::jobs, sweep::next, sweep::run, sweep::onFinished);
         return sweep.result();
     }
 

@@ -2,11 +2,12 @@ package dsim.scenarios.study;
 
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +15,8 @@ import java.util.function.Supplier;
  * themselves must be thread-safe. Results arrive in any order.
  */
 public final class WorkerPool {
+
+    private static final long POLL_MILLIS = 200;
 
     /** A finished task with its result or exception. */
     private record Finished<T, R>(T task, Optional<R> result, Optional<Throwable> thrown) {}
@@ -34,13 +37,21 @@ public final class WorkerPool {
         if (jobs < 1) {
             throw new IllegalArgumentException("number of parallel tasks must be positive: " + jobs);
         }
+        work(() -> jobs, next, work, done);
+    }
+
+    /** The same with a number of threads that may change, also while tasks are running. */
+    public static <T, R> void work(
+            IntSupplier jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
         BlockingQueue<Finished<T, R>> results = new LinkedBlockingQueue<>();
-        ExecutorService threads = Executors.newFixedThreadPool(jobs);
+        ThreadPoolExecutor threads =
+                new ThreadPoolExecutor(1, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
         try {
             int running = 0;
             while (true) {
+                threads.setCorePoolSize(jobs.getAsInt());
                 // One task more than threads waits, so that no thread does.
-                Optional<T> task = running <= jobs ? next.get() : Optional.empty();
+                Optional<T> task = running <= threads.getCorePoolSize() ? next.get() : Optional.empty();
                 if (task.isPresent()) {
                     T begun = task.get();
                     threads.execute(() -> results.add(finish(begun, work)));
@@ -48,8 +59,11 @@ public final class WorkerPool {
                 } else if (running == 0) {
                     return;
                 } else {
-                    complete(results.take(), done);
-                    running--;
+                    Finished<T, R> finished = results.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    if (finished != null) {
+                        complete(finished, done);
+                        running--;
+                    }
                 }
             }
         } catch (InterruptedException e) {

@@ -9,17 +9,14 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.study.LocalExecutor;
 import dsim.scenarios.study.RunExecutor;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that select where runs are executed. They do not affect the results. */
 public final class ExecutorOptions {
 
-    /** More than one, so that the next batch already waits when a processor becomes free. */
-    private static final int BATCHES_PER_PROCESSOR = 3;
-
-    private static final int BATCHES_MAX = 1024;
-    private static final long POLL_MILLIS = 100;
     private static final long PATIENCE_MILLIS = 15_000;
 
     @Mixin
@@ -28,7 +25,7 @@ public final class ExecutorOptions {
     @Option(
             names = "--on",
             paramLabel = "URL",
-            description = "Spark cluster that executes the runs, such as spark://HOST:7077 (default: this machine).")
+            description = "Master URL of a Spark cluster, such as spark://HOST:7077 or yarn (default: this machine).")
     private Optional<String> cluster = Optional.empty();
 
     /**
@@ -42,11 +39,11 @@ public final class ExecutorOptions {
     }
 
     /**
-     * Connects to the cluster, if there is one, and waits until it has a free processor.
+     * Connects to the cluster, if there is one.
      *
      * @param interruption ends the runs
      */
-    public RunExecutor open(Console console, Scenario scenario, Interruption interruption) throws InterruptedException {
+    public RunExecutor open(Console console, Scenario scenario, Interruption interruption) {
         if (cluster.isEmpty()) {
             return new LocalExecutor(jobs.count(), interruption);
         } else if (scenario.hasPrograms()) {
@@ -54,14 +51,14 @@ public final class ExecutorOptions {
         }
         Cluster connected = new SparkConnection(console, cluster.get()).open();
         interruption.stops(connected::close);
-        for (long waited = 0; connected.processors() == 0 && !interruption.isWanted(); waited += POLL_MILLIS) {
-            Thread.sleep(POLL_MILLIS);
-            if (waited == PATIENCE_MILLIS) {
-                console.report("waiting for " + cluster.get()
-                        + ": none of its workers has a free processor and enough memory");
-            }
-        }
-        int batches = Math.min(BATCHES_MAX, BATCHES_PER_PROCESSOR * Math.max(1, connected.processors()));
-        return new ClusterExecutor(connected, batches, interruption::isWanted);
+        ClusterExecutor executor = new ClusterExecutor(connected, interruption::isWanted);
+        CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (executor.isWaiting()) {
+                        console.report("waiting for " + cluster.get()
+                                + ": none of its workers has a free processor and enough memory");
+                    }
+                });
+        return executor;
     }
 }

@@ -1,7 +1,9 @@
 package dsim.scenarios.cli.option;
 
+import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.scenarios.cli.console.AlgorithmJars;
 import dsim.scenarios.cli.console.CodeFingerprint;
@@ -9,7 +11,9 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cluster.Cluster;
 import dsim.scenarios.cluster.ClusterException;
+import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.lang.reflect.InvocationTargetException;
 import java.net.InetSocketAddress;
 import java.net.MalformedURLException;
@@ -19,6 +23,10 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Connects to an Apache Spark cluster. Spark is not part of the program: its jars are loaded from a directory. */
@@ -30,7 +38,9 @@ final class SparkConnection {
 
     private final Console console;
     private final String url;
-    private final Address master;
+
+    /** Those of a standalone cluster; none for other kinds of URL, which only Spark understands. */
+    private final ImmutableList<Address> masters;
 
     /**
      * Checks the URL of a master.
@@ -41,10 +51,15 @@ final class SparkConnection {
         this.console = console;
         this.url = url;
         try {
-            if (!url.startsWith(SCHEME)) {
+            if (url.startsWith("http")) {
                 throw new IllegalArgumentException("expected a Spark master");
             }
-            this.master = Address.parse(url.substring(SCHEME.length()));
+            this.masters = url.startsWith(SCHEME)
+                    ? Splitter.on(',')
+                            .splitToStream(url.substring(SCHEME.length()))
+                            .map(Address::parse)
+                            .collect(ImmutableList.toImmutableList())
+                    : ImmutableList.of();
         } catch (IllegalArgumentException e) {
             throw new UsageException("--on " + url + ": " + e.getMessage() + ", such as " + SCHEME + "127.0.0.1:7077");
         }
@@ -65,21 +80,25 @@ final class SparkConnection {
                     ImmutableList.of("mvn -q -Pspark -DskipTests package"));
         }
         ImmutableList<Path> spark = spark(adapter.resolveSibling("jars"));
-        reach();
+        Map<String, String> settings = settings();
+        if (!masters.isEmpty()) {
+            settings.putIfAbsent("spark.driver.host", Endpoint.ownHostTowards(reach()));
+        }
         ImmutableList<Path> shipped =
                 ImmutableList.<Path>builder().addAll(own).add(adapter).build();
-        ClassLoader loader =
-                loader(ImmutableList.<Path>builder().add(adapter).addAll(spark).build());
+        ClassLoader loader = loader(ImmutableList.<Path>builder()
+                .add(adapter)
+                .addAll(spark)
+                .addAll(hadoopConfiguration())
+                .build());
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader); // Spark loads its parts with it
         try {
             return (Cluster) loader.loadClass("dsim.spark.SparkCluster")
-                    .getConstructor(String.class, String.class, List.class)
+                    .getConstructor(String.class, Map.class, List.class)
                     .newInstance(
-                            url,
-                            Endpoint.ownHostTowards(master),
-                            shipped.stream().map(Path::toString).toList());
+                            url, settings, shipped.stream().map(Path::toString).toList());
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof ClusterException failure
                     ? failure
@@ -122,12 +141,47 @@ final class SparkConnection {
         }
     }
 
-    /** Spark itself would try for a minute. */
-    private void reach() {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(master.host(), master.port()), TIMEOUT_MILLIS);
-        } catch (IOException e) {
-            throw new ClusterException("there is no Spark master at " + url + ": " + e.getMessage(), e);
+    /** The user's {@code spark-defaults.conf}, found as {@code spark-submit} finds it. */
+    private Map<String, String> settings() {
+        Optional<Path> file = directory("SPARK_CONF_DIR")
+                .or(() -> directory(HOME).map(home -> home.resolve("conf")))
+                .map(folder -> folder.resolve("spark-defaults.conf"))
+                .filter(Files::exists);
+        Properties settings = new Properties();
+        if (file.isPresent()) {
+            try {
+                settings.load(new StringReader(TextFile.decodeLenient(Files.readAllBytes(file.get()))));
+            } catch (IOException | IllegalArgumentException e) {
+                throw new UsageException("'" + file.get() + "' cannot be read: " + e.getMessage());
+            }
+        }
+        return new TreeMap<>(Maps.transformValues(Maps.fromProperties(settings), String::strip));
+    }
+
+    /** YARN reads its addresses from the class path. */
+    private List<Path> hadoopConfiguration() {
+        return Stream.of("HADOOP_CONF_DIR", "YARN_CONF_DIR")
+                .flatMap(variable -> directory(variable).stream())
+                .toList();
+    }
+
+    private Optional<Path> directory(String variable) {
+        return Optional.ofNullable(Strings.emptyToNull(console.environment().get(variable)))
+                .map(console.directory()::resolve);
+    }
+
+    /** The first master that accepts a connection. Spark itself would try for a minute. */
+    private Address reach() {
+        for (int i = 0; ; i++) {
+            Address master = masters.get(i);
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(master.host(), master.port()), TIMEOUT_MILLIS);
+                return master;
+            } catch (IOException e) {
+                if (i == masters.size() - 1) {
+                    throw new ClusterException("there is no Spark master at " + url + ": " + e.getMessage(), e);
+                }
+            }
         }
     }
 
