@@ -489,6 +489,8 @@
                 <exclude>dsim/scenarios/python/process/Interpreter*</exclude>
                 <exclude>dsim/scenarios/python/process/ForkServer*</exclude>
                 <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
+                <!-- Ends a test when JUnit interrupts its thread. -->
+                <exclude>dsim/junit/**</exclude>
                 <!-- A step of the build. -->
                 <exclude>dsim/scenarios/browser/compiler/**</exclude>
               </excludes>

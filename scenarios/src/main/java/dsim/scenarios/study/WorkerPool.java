@@ -44,6 +44,7 @@ public final class WorkerPool {
     public static <T, R> void work(
             IntSupplier jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
         BlockingQueue<Finished<T, R>> results = new LinkedBlockingQueue<>();
+        @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // the core size is set below
         ThreadPoolExecutor threads =
                 new ThreadPoolExecutor(1, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
         try {

@@ -88,26 +88,27 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     public static ActorFactory<ChordMessage, Timer> factory(GroupContext<ChordConfig> group) {
         ChordConfig config = group.config();
         IdSpace space = config.format().space();
+        ImmutableList<Address> nodes = group.allNodes();
         ImmutableListMultimap<Address, Peer> placed =
-                config.placement().members(group.allNodes(), config.virtual(), space, group.seed());
+                config.placement().members(nodes, config.virtual(), space, group.seed());
         Function<Address, ImmutableList<Peer>> own =
                 node -> placed.containsKey(node) ? placed.get(node) : peers(space, config, node, node.toString());
         ImmutableList<Peer> ring = config.begin() == Beginning.EMPTY
                 ? ImmutableList.of()
-                : group.allNodes().stream()
+                : nodes.stream()
                         .flatMap(node -> own.apply(node).stream())
                         .sorted(Comparator.comparing(Peer::id))
                         .collect(ImmutableList.toImmutableList());
         return config.isClassroom()
                 ? context -> new ClassroomNode(
                         config,
-                        group.allNodes(),
+                        nodes,
                         ring,
                         placed.isEmpty()
                                 ? config.format().peer(context.self())
                                 : own.apply(context.self()).get(0),
                         context)
-                : context -> new ChordNode(config, group.allNodes(), ring, own.apply(context.self()), context);
+                : context -> new ChordNode(config, nodes, ring, own.apply(context.self()), context);
     }
 
     /** A node is identified by its address, its virtual members by the address and a number. */

@@ -103,7 +103,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
                     + ": choose one of them, or name all ports of the ring with --ports"));
         } else if (!ring.isEmpty()) {
             Arrays.setAll(fingers, k -> space.owner(space.fingerStart(self.id(), k), ring));
-            predecessor = ring.get((ring.indexOf(self) + ring.size() - 1) % ring.size());
+            predecessor = ring.get((self.positionIn(ring) + ring.size() - 1) % ring.size());
             emitLinks();
         } else if (config.join().isEmpty() && context.self().equals(nodes.get(0))) {
             emitLinks();

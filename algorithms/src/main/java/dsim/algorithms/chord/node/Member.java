@@ -104,7 +104,7 @@ final class Member {
      * @param ring all members, in the order of their identifiers
      */
     void createWithin(ImmutableList<Peer> ring) {
-        int place = ring.indexOf(self);
+        int place = self.positionIn(ring);
         int size = ring.size();
         ImmutableList.Builder<Peer> next = ImmutableList.builder();
         for (int i = 1; i <= Math.min(config.successors(), Math.max(1, size - 1)); i++) {

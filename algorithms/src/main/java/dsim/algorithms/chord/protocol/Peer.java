@@ -3,6 +3,9 @@ package dsim.algorithms.chord.protocol;
 import com.google.common.base.Strings;
 import dsim.actor.Address;
 import java.math.BigInteger;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * A member of the ring. A node with several virtual members has one address and several identifiers.
@@ -26,5 +29,12 @@ public record Peer(BigInteger id, Address address) {
     @Override
     public String toString() {
         return text(id);
+    }
+
+    /** Its position among members that are sorted by identifier; -1 if it is none of them. */
+    public int positionIn(List<Peer> ring) {
+        int found = Collections.binarySearch(ring, this, Comparator.comparing(Peer::id));
+        boolean isFirstOfItsId = found > 0 && !ring.get(found - 1).id.equals(id);
+        return isFirstOfItsId && ring.get(found).equals(this) ? found : ring.indexOf(this);
     }
 }
