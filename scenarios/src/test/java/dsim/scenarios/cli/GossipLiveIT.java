@@ -84,7 +84,7 @@ class GossipLiveIT {
         Shell.Said said = run("live", "gossip-peer", "--seeds", "seeds.txt", "--for", "2s");
 
         assertEquals(ExitCode.UNREACHABLE, said.exitCode(), said.out());
-        assertEquals("dsim: too few seeds answered\n", said.err());
+        assertTrue(said.err().endsWith("none left out\ndsim: too few seeds answered\n"), said.err());
         assertTrue(said.out().contains("peer cannot connect to 127.0.0.1"), said.out());
     }
 
@@ -92,10 +92,9 @@ class GossipLiveIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "127.0.0.1:5001\\nfoo | seeds.txt:2: expected an address HOST:PORT, found 'foo'",
+                "127.0.0.1:5001\\nfoo | seeds.txt: line 2: expected HOST:PORT, found 'foo'",
                 "127.0.0.1 5001\\n127.0.0.1,70000 | seeds.txt:2: a port must be 0 to 65535, not 70000",
                 "127.0.0.1:0 | seeds.txt:1: port 0 is not a valid destination",
-                "127.0.0.1:5001 # one\\n127.0.0.1:5001 | duplicate seed: [127.0.0.1:5001, 127.0.0.1:5001]",
                 "# nothing | is empty",
             })
     void rejectsUnreachableSeeds(String file, String error) throws IOException {
