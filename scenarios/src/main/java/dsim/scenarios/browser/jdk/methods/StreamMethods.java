@@ -1,6 +1,9 @@
 package dsim.scenarios.browser.jdk.methods;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -13,5 +16,12 @@ public final class StreamMethods {
     public static <T> Stream<T> distinct(Stream<T> elements) {
         Set<T> known = new HashSet<>();
         return elements.filter(known::add);
+    }
+
+    /** That of the compiler's library trusts an estimate of the size, which can be too small. */
+    public static <T> List<T> toList(Stream<T> elements) {
+        List<T> all = new ArrayList<>();
+        elements.forEachOrdered(all::add);
+        return Collections.unmodifiableList(all);
     }
 }
