@@ -1,8 +1,11 @@
 package dsim.algorithms.changroberts;
 
+import com.google.common.base.Functions;
+import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
@@ -19,6 +22,7 @@ import dsim.algorithms.election.study.ElectionTrial.Situation;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -93,8 +97,14 @@ public final class ChangRobertsTheory {
         return election.isStartedByAllAtOnce()
                 ? Optional.of(new Prediction(
                         "all n = " + ring.size() + " nodes start together: sum of distances to the next higher + n",
-                        placed(ImmutableList.copyOf(Lists.transform(ring, election.ranking()::indexOf)))))
+                        placed(ranks(ring, election.ranking()))))
                 : Optional.empty();
+    }
+
+    private static ImmutableList<Integer> ranks(List<Address> ring, List<Address> ranking) {
+        ImmutableMap<Address, Integer> ranks =
+                Maps.uniqueIndex(ContiguousSet.closedOpen(0, ranking.size()), ranking::get);
+        return ImmutableList.copyOf(Lists.transform(ring, Functions.forMap(ranks)));
     }
 
     private static String otherPlacements(int n) {
