@@ -1,29 +1,21 @@
 package dsim.scenarios.cli;
 
+import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
-import dsim.random.Seed;
-import dsim.reports.print.HtmlPrinter;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
-import dsim.scenarios.cli.console.StatusLine;
 import dsim.scenarios.cli.option.Given;
-import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.ManyRunsOptions;
-import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
-import dsim.scenarios.compile.ScenarioDraft;
-import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
 import dsim.scenarios.hunt.Shrinker;
-import dsim.scenarios.hunt.Shrinker.Failing;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.study.RunExecutor;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -66,14 +58,11 @@ final class HuntCommand implements Callable<Integer> {
                     "Random faults: 'all', kinds such as crash,loss, or a value for 'chaos:' (default: the file's).")
     private Optional<String> faults = Optional.empty();
 
-    @Option(names = "--no-shrink", description = "Does not shrink the failing scenario.")
-    private boolean noShrink;
-
     @Mixin
     private ManyRunsOptions options = new ManyRunsOptions();
 
     @Mixin
-    private LiveReport live = new LiveReport();
+    private FailureFiles failures = new FailureFiles();
 
     HuntCommand(Console console) {
         this.console = console;
@@ -87,7 +76,7 @@ final class HuntCommand implements Callable<Integer> {
             overrides = overrides.withSet("chaos=" + chaos(spec));
         }
         ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
-        live.check(console, reading);
+        failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
         Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
         Hunt hunt = new Hunt(
@@ -107,9 +96,17 @@ final class HuntCommand implements Callable<Integer> {
                                 .isPresent();
                 result = hunt.run(runs, isOver, progress::step);
             }
-            HuntReport report = new HuntReport(result);
-            result.firstFailing().ifPresent(seed -> pursue(reading.draft().orElseThrow(), seed, report, interruption));
-            Document document = report.document(interruption.isWanted());
+            Optional<FailureFiles.Written> failure = result.firstFailing()
+                    .map(seed -> failures.write(
+                            console,
+                            Shrinker.explicit(reading.draft().orElseThrow(), seed, "hunt"),
+                            "hunt-" + hunt.scenario().name() + "-" + seed,
+                            interruption));
+            Document document = new HuntReport(result)
+                    .document(
+                            failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
+                            interruption.isWanted())
+                    .withNext(failure.map(FailureFiles.Written::next).stream().toList());
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
@@ -122,42 +119,5 @@ final class HuntCommand implements Callable<Integer> {
             return spec.startsWith("{") ? spec : "{" + spec + "}";
         }
         return spec.equals("all") ? "{kinds: []}" : "{kinds: [" + spec + "]}";
-    }
-
-    /** Shrinks the scenario that fails with a seed, and writes the result. */
-    private void pursue(ScenarioDraft draft, Seed seed, HuntReport report, Interruption interruption) {
-        Failing first = Shrinker.explicit(draft, seed);
-        Failing smallest = first;
-        if (!noShrink) {
-            try (StatusLine line = new StatusLine(console, Duration.ofMillis(250))) {
-                smallest = Shrinker.shrink(first, interruption, interruption::isWanted, size -> {
-                    if (console.isWatched() && line.isDue()) {
-                        line.show("shrinking seed " + seed + ": " + size);
-                    }
-                });
-            }
-        }
-        String name = "hunt-" + first.result().scenario().name() + "-" + seed;
-        ResultFile.at(console, Path.of(name + ".yaml")).write(smallest.draft().text());
-        Optional<String> neighbour = noShrink ? Optional.empty() : neighbour(smallest, name + "-passes.yaml");
-        writePage(name);
-        report.smallest(smallest, name + ".yaml", neighbour)
-                .next(console.call().with("run", name + ".yaml", "--narrate"));
-    }
-
-    private Optional<String> neighbour(Failing smallest, String file) {
-        Optional<ScenarioDraft> neighbour = Shrinker.passingNeighbour(smallest);
-        neighbour.ifPresent(passing -> ResultFile.at(console, Path.of(file)).write(passing.text()));
-        return neighbour.map(passing -> file);
-    }
-
-    /** Writes the HTML report of the scenario that has been written. */
-    private void writePage(String name) {
-        ParseResult reading = new ScenarioSource(console).read(name + ".yaml", Overrides.none());
-        Document page = DrawnRun.of(reading.orThrow())
-                .report()
-                .next(console.call().with("run", name + ".yaml"))
-                .document();
-        ResultFile.at(console, Path.of(name + ".html")).write(HtmlPrinter.print(page, live.program(console, reading)));
     }
 }

@@ -115,6 +115,7 @@ public final class Main {
                 .with("run", () -> new RunCommand(console))
                 .with("replay", () -> new ReplayCommand(console))
                 .with("hunt", () -> new HuntCommand(console))
+                .with("explore", () -> new ExploreCommand(console))
                 .with("diff", () -> new DiffCommand(console))
                 .with("export", () -> new ExportCommand(console))
                 .with("playground", () -> new PlaygroundCommand(console))

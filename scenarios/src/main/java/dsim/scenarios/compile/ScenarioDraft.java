@@ -1,6 +1,7 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
@@ -86,9 +87,13 @@ public final class ScenarioDraft {
                                         scenario.chaos().get().draw(scenario.seed()).entries().stream()
                                                 .map(fault -> entry(fault, false)))
                                 .toList())
-                .withList(
-                        "expect",
-                        list("expect").stream().map(ScenarioDraft::whenCalm).toList());
+                .withDeadlinesFromCalm();
+    }
+
+    /** Lets the deadline of each {@code eventually} start when all faults are over. */
+    public ScenarioDraft withDeadlinesFromCalm() {
+        return withList(
+                "expect", list("expect").stream().map(ScenarioDraft::whenCalm).toList());
     }
 
     /**
@@ -144,8 +149,11 @@ public final class ScenarioDraft {
         String lasting = fault.lasting()
                 .map(duration -> "for: " + Quantity.DURATION.text(duration.toNanos()) + ", ")
                 .orElse("");
-        return value("{at: " + Quantity.DURATION.text(fault.at().toNanos()) + ", " + lasting
-                + fault.text().replaceFirst(" ", ": ") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
+        boolean isOfMessage = fault.fault() instanceof Fault.LoseMessage || fault.fault() instanceof Fault.DelayMessage;
+        String at =
+                isOfMessage ? "" : "at: " + Quantity.DURATION.text(fault.at().toNanos()) + ", ";
+        return value(
+                "{" + at + lasting + fault.text().replaceFirst(" ", ": ") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
     }
 
     /** The scenario as compact YAML. */

@@ -2,27 +2,22 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.Column;
-import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Listing;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
-import dsim.random.Seed;
 import dsim.reports.stats.Proportion;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.study.SeedList;
-import dsim.scenarios.yaml.FlowText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** The report of a hunt. */
 public final class HuntReport {
@@ -30,76 +25,18 @@ public final class HuntReport {
     private static final double PERCENT = 100;
 
     private final Hunt.Result result;
-    private final List<Section> sections = new ArrayList<>();
-    private final List<Command> next = new ArrayList<>();
 
     public HuntReport(Hunt.Result result) {
         this.result = result;
     }
 
     /**
-     * Adds a scenario that fails.
-     *
-     * @param file where it is written
-     * @param neighbour the file with the scenario that passes without the last fault
-     */
-    public HuntReport smallest(Shrinker.Failing smallest, String file, Optional<String> neighbour) {
-        Failure failure = smallest.failure();
-        sections.add(Facts.of(
-                "failure",
-                "Failure",
-                Facts.fact("check", failure.check()),
-                new Facts.Fact("at", "at", new Value.Time(failure.atNanos())),
-                Facts.fact("observed", failure.explanation())));
-        sections.add(new Listing(
-                "smallest",
-                "Smallest failing scenario: " + file,
-                smallest.draft().text().lines().collect(ImmutableList.toImmutableList())));
-        neighbour.ifPresent(passing -> sections.add(new Paragraphs(
-                "neighbour",
-                "Passing neighbour: " + passing,
-                ImmutableList.of("It passes without its last fault, "
-                        + FlowText.of(smallest.draft()
-                                .list("faults")
-                                .get(smallest.draft().list("faults").size() - 1))
-                        + "."))));
-        sections.add(new Listing(
-                "events",
-                "Events that led to the failure (> sends, < receives, x> lost)",
-                EventColumns.of(smallest.result(), failure)));
-        ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()
-                .flatMap(algorithm -> algorithm.assumptions().stream().map(each -> algorithm + " assumes: " + each))
-                .collect(ImmutableList.toImmutableList());
-        if (!assumptions.isEmpty()) {
-            sections.add(new Paragraphs(
-                    "assumptions",
-                    "Where the scenario breaks an assumption, the failure is a limit of the algorithm and not a bug",
-                    assumptions));
-        }
-        sections.add(new Listing("test", "As a test", test(smallest, file)));
-        return this;
-    }
-
-    private static ImmutableList<String> test(Shrinker.Failing smallest, String file) {
-        Seed seed = smallest.result().scenario().seed();
-        String literal = seed.value() == (int) seed.value() ? seed.toString() : seed.value() + "L";
-        return ImmutableList.of(
-                "@SimTest(scenario = \"" + file + "\", pinned = {" + literal + "})",
-                "void seed" + seed + "Passes(RunResult result) {}");
-    }
-
-    /** Adds a command to run next. */
-    public HuntReport next(Command command) {
-        next.add(command);
-        return this;
-    }
-
-    /**
      * The report.
      *
+     * @param failure the sections about the failing scenario, if there is one
      * @param isInterrupted whether the search or the shrinking ended early
      */
-    public Document document(boolean isInterrupted) {
+    public Document document(List<Section> failure, boolean isInterrupted) {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
         all.add(new Facts(
                 "",
@@ -135,11 +72,10 @@ public final class HuntReport {
                             + (result.hunt().scenario().hasPrograms() ? ", or a watch rule matched no line" : ""))));
         }
         return Document.of(
-                        "Hunt in " + result.hunt().scenario().name(),
-                        result.failures().isEmpty() ? Status.PASS : Status.FAIL,
-                        summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
-                        all.addAll(sections).build())
-                .withNext(next);
+                "Hunt in " + result.hunt().scenario().name(),
+                result.failures().isEmpty() ? Status.PASS : Status.FAIL,
+                summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
+                all.addAll(failure).build());
     }
 
     /**

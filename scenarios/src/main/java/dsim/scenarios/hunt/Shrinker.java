@@ -93,15 +93,17 @@ public final class Shrinker {
      * The scenario of one seed with its random faults and requests listed, so that it fails by itself.
      *
      * @param draft of a scenario that fails with the seed
+     * @param finder what has found the failure, such as {@code hunt}
      */
-    public static Failing explicit(ScenarioDraft draft, Seed seed) {
+    public static Failing explicit(ScenarioDraft draft, Seed seed, String finder) {
         Scenario scenario = draft.compile().orElseThrow().withSeed(seed);
         ScenarioDraft explicit =
                 draft.with("seed", seed.toString()).withDrawnFaults(scenario).withDrawnRequests(scenario);
         for (String key : ImmutableList.of("scenario", "question", "expected", "measure", "sweep")) {
             explicit = explicit.with(key, "");
         }
-        explicit = explicit.with("question", "Why does this scenario fail? Found by hunt in " + scenario.name() + ".");
+        explicit = explicit.with(
+                "question", "Why does this scenario fail? Found by " + finder + " in " + scenario.name() + ".");
         RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
         Failure failure = Failure.of(result)
                 .orElseThrow(() -> new IllegalStateException("the scenario does not fail with seed " + seed));

@@ -140,6 +140,11 @@ public record Scenario(
         return with(other, stop, faults, chaos, workload, claims);
     }
 
+    /** This scenario with other planned faults. */
+    public Scenario withFaults(FaultSchedule others) {
+        return with(seed, stop, others, chaos, workload, claims);
+    }
+
     /** This scenario with other client requests. */
     public Scenario withWorkload(ImmutableList<PlannedAction> actions) {
         return with(seed, stop, faults, chaos, actions, claims);

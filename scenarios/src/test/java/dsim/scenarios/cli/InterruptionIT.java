@@ -62,4 +62,21 @@ class InterruptionIT {
             process.destroyForcibly();
         }
     }
+
+    @Test
+    void letsAnExplorationSayWhichBoundIsComplete() throws IOException, InterruptedException {
+        Process process = Program.process(directory, "explore", "raft-leader-crash");
+        try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
+                BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            assertTrue(err.readLine().startsWith("dsim: bound "));
+
+            Program.signal(process, "INT");
+
+            String report = out.lines().map(String::strip).collect(Collectors.joining(" "));
+            assertTrue(report.matches(".*interrupted in bound (1; bound 0|2; bound 1) is complete.*"), report);
+            assertEquals(ExitCode.INTERRUPTED, process.waitFor());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
 }

@@ -21,7 +21,7 @@ class MistypedTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             rnu                                  ; unknown command 'rnu'. Did you mean 'run'?
-            xyzzy                                ; unknown command 'xyzzy'. Available: run, replay, hunt, diff, export, playground, sweep, live, serve, check, new, list, explain, measure, bench, completion, torrent-make, help
+            xyzzy                                ; unknown command 'xyzzy'. Available: run, replay, hunt, explore, diff, export, playground, sweep, live, serve, check, new, list, explain, measure, bench, completion, torrent-make, help
             --verison                            ; unknown option '--verison'. Did you mean '--version'?
             run bully-leader-cras                ; unknown scenario 'bully-leader-cras'. Did you mean 'bully-leader-crash'?
             run no/such.yaml                     ; no such file: 'no/such.yaml'

@@ -97,4 +97,13 @@ class PythonCommandsIT {
         lab.dsim("run e/lab.yaml").assertSays(0);
         lab.dsim("hunt e/chaos.yaml").assertSays(1, defect, "Smallest failing scenario");
     }
+
+    @Tag("proof")
+    @Test
+    void exploreThePausesOfAProgram() {
+        lab.dsim("new python e --example berkeley").assertSays(0);
+
+        lab.dsim("explore e/chaos.yaml --faults pause").assertSays(1, "ValueError", "with 1 deviation");
+        lab.dsim("run explore-chaos.yaml").assertSays(1, "ValueError");
+    }
 }

@@ -58,7 +58,10 @@ class KnownBugsTest {
         assertEquals(Optional.empty(), firstFailing(read(scenario, withoutBug), seed, 1));
 
         Failing smallest = Shrinker.shrink(
-                Shrinker.explicit(buggy.draft().orElseThrow(), Seed.of(seed)), event -> {}, () -> false, size -> {});
+                Shrinker.explicit(buggy.draft().orElseThrow(), Seed.of(seed), "hunt"),
+                event -> {},
+                () -> false,
+                size -> {});
 
         String text = smallest.draft().text();
         assertTrue(

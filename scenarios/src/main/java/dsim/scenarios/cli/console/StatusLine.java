@@ -39,6 +39,16 @@ public final class StatusLine implements AutoCloseable {
         width = text.length();
     }
 
+    /** Replaces the text on a terminal; otherwise prints it as a line of its own. */
+    public void showOrReport(String text) {
+        if (console.isWatched()) {
+            show(text);
+        } else {
+            postpone();
+            console.report(text);
+        }
+    }
+
     /** Clears the line. */
     @Override
     public void close() {

@@ -1,0 +1,179 @@
+package dsim.scenarios.cli;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import dsim.algorithm.Range;
+import dsim.document.Document;
+import dsim.document.Numbers;
+import dsim.random.Seed;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.StatusLine;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.Given;
+import dsim.scenarios.cli.option.Jobs;
+import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.explore.Bounds;
+import dsim.scenarios.explore.Deviation;
+import dsim.scenarios.explore.Exploration;
+import dsim.scenarios.explore.ExplorationReport;
+import dsim.scenarios.explore.Search;
+import dsim.scenarios.explore.UnexplorableException;
+import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.schema.ValueTypes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code explore}: tries all runs with a few deviations from a base run, and shrinks the first that fails. */
+@Command(
+        name = "explore",
+        description = "Tries all runs with up to K faults, and shrinks the first failure.",
+        mixinStandardHelpOptions = true)
+final class ExploreCommand implements Callable<Integer> {
+
+    private static final int BOUND_MAX = 100;
+    private static final int SEEDS_MAX = 100_000;
+
+    private final Console console;
+
+    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
+    private String nameOrFile = "";
+
+    @Option(names = "--bound", paramLabel = "K", description = "The most deviations in a run (default: 2).")
+    private String bound = "2";
+
+    @Option(names = "--for", paramLabel = "TIME", description = "Time limit of the search (default: 5min).")
+    private String time = "5min";
+
+    @Option(
+            names = "--faults",
+            paramLabel = "KINDS",
+            description =
+                    "Some of late,slow,loss,crash,pause,stop, or 'all' (default: as 'chaos:', else late,loss,crash,pause).")
+    private Optional<String> faults = Optional.empty();
+
+    @Option(
+            names = "--window",
+            paramLabel = "FROM..TO",
+            description =
+                    "When deviations happen, such as 0s..2s (default: as 'chaos:', else the first half of the run).")
+    private Optional<String> window = Optional.empty();
+
+    @Option(names = "--seeds", paramLabel = "A..B", description = "Explores each of these seeds (default: the file's).")
+    private Optional<String> seeds = Optional.empty();
+
+    @Option(names = "--no-early-ends", description = "Does not end delays and crashes early.")
+    private boolean noEarlyEnds;
+
+    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
+    private List<String> set = new ArrayList<>();
+
+    @Mixin
+    private Jobs jobs = new Jobs();
+
+    @Mixin
+    private ReportOptions files = new ReportOptions();
+
+    @Mixin
+    private FailureFiles failures = new FailureFiles();
+
+    ExploreCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        files.check(console);
+        ParseResult reading = new ScenarioSource(console)
+                .valid(nameOrFile, new Overrides(ImmutableList.copyOf(set), Optional.empty(), console.environment()));
+        failures.check(console, reading);
+        Scenario scenario = reading.orThrow();
+        Bounds bounds = Bounds.of(
+                scenario, faults.map(ExploreCommand::kinds), window.map(text -> window(text, scenario)), !noEarlyEnds);
+        try (Interruption interruption = new Interruption(console)) {
+            Exploration exploration = new Exploration(reading, bounds);
+            Search.Result result = search(exploration, seeds(scenario), interruption);
+            Optional<FailureFiles.Written> failure = result.found()
+                    .map(found -> failures.write(
+                            console,
+                            Shrinker.explicit(found.draft(), found.seed(), "explore"),
+                            "explore-" + scenario.name(),
+                            interruption));
+            Document document = new ExplorationReport(exploration, result)
+                    .document(
+                            failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
+                            interruption.isWanted())
+                    .withNext(failure.map(FailureFiles.Written::next).stream().toList());
+            files.print(console, document);
+            files.write(document);
+            return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
+        } catch (UnexplorableException e) {
+            console.err().print(e.getMessage());
+            return ExitCode.USAGE;
+        }
+    }
+
+    private Search.Result search(Exploration exploration, ImmutableList<Seed> all, Interruption interruption) {
+        int most = Given.value("--bound", ValueTypes.count(0, BOUND_MAX), bound);
+        long limitNanos = Given.duration("--for", time).toNanos();
+        long begun = console.clock().read();
+        Search search = new Search(
+                exploration,
+                all,
+                () -> interruption.isWanted() || console.clock().read() - begun > limitNanos);
+        try (StatusLine line = new StatusLine(console, Duration.ofMillis(console.isWatched() ? 250 : 5000))) {
+            return search.run(most, jobs.count(), level -> {
+                if (line.isDue()) {
+                    line.showOrReport("bound " + level.deviations() + " of " + most + ": "
+                            + Numbers.counted(level.runs(), "run") + " after "
+                            + Duration.ofNanos(console.clock().read() - begun).toSeconds() + " s (limit: " + time
+                            + ")");
+                }
+            });
+        }
+    }
+
+    private ImmutableList<Seed> seeds(Scenario scenario) {
+        return seeds.map(text -> Given.seeds(text, SEEDS_MAX))
+                .map(range -> LongStream.range(0, range.seeds())
+                        .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
+                        .collect(ImmutableList.toImmutableList()))
+                .orElse(ImmutableList.of(scenario.seed()));
+    }
+
+    private static ImmutableList<Deviation.Kind> kinds(String text) {
+        return text.equals("all")
+                ? ImmutableList.copyOf(Deviation.Kind.values())
+                : Splitter.on(',')
+                        .trimResults()
+                        .splitToStream(text)
+                        .map(word -> Given.value("--faults", ValueTypes.oneOf(Deviation.Kind.class), word))
+                        .collect(ImmutableList.toImmutableList());
+    }
+
+    private static Range<Duration> window(String text, Scenario scenario) {
+        Range<Duration> range = Given.value("--window", ValueTypes.range(ValueTypes.DURATION), text);
+        if (range.isOne()) {
+            throw new UsageException("--window " + text + ": expected a start and a later end, such as 0s..2s");
+        } else if (scenario.stop()
+                .at()
+                .filter(end -> end.compareTo(range.high()) < 0)
+                .isPresent()) {
+            throw new UsageException("--window " + text + ": the run stops before the end of the window");
+        }
+        return range;
+    }
+}

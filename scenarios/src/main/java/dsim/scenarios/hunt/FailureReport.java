@@ -1,0 +1,69 @@
+package dsim.scenarios.hunt;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.Facts;
+import dsim.document.Listing;
+import dsim.document.Paragraphs;
+import dsim.document.Section;
+import dsim.document.Value;
+import dsim.random.Seed;
+import dsim.scenarios.yaml.FlowText;
+import java.util.Optional;
+
+/** The part of a report that shows a failing scenario. */
+public final class FailureReport {
+
+    private FailureReport() {}
+
+    /**
+     * The sections about a scenario that fails.
+     *
+     * @param file where it is written
+     * @param neighbour the file with the scenario that passes without the last fault
+     */
+    public static ImmutableList<Section> sections(Shrinker.Failing smallest, String file, Optional<String> neighbour) {
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        Failure failure = smallest.failure();
+        sections.add(Facts.of(
+                "failure",
+                "Failure",
+                Facts.fact("check", failure.check()),
+                new Facts.Fact("at", "at", new Value.Time(failure.atNanos())),
+                Facts.fact("observed", failure.explanation())));
+        sections.add(new Listing(
+                "smallest",
+                "Smallest failing scenario: " + file,
+                smallest.draft().text().lines().collect(ImmutableList.toImmutableList())));
+        neighbour.ifPresent(passing -> sections.add(new Paragraphs(
+                "neighbour",
+                "Passing neighbour: " + passing,
+                ImmutableList.of("It passes without its last fault, "
+                        + FlowText.of(smallest.draft()
+                                .list("faults")
+                                .get(smallest.draft().list("faults").size() - 1))
+                        + "."))));
+        sections.add(new Listing(
+                "events",
+                "Events that led to the failure (> sends, < receives, x> lost)",
+                EventColumns.of(smallest.result(), failure)));
+        ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()
+                .flatMap(algorithm -> algorithm.assumptions().stream().map(each -> algorithm + " assumes: " + each))
+                .collect(ImmutableList.toImmutableList());
+        if (!assumptions.isEmpty()) {
+            sections.add(new Paragraphs(
+                    "assumptions",
+                    "Where the scenario breaks an assumption, the failure is a limit of the algorithm and not a bug",
+                    assumptions));
+        }
+        sections.add(new Listing("test", "As a test", test(smallest, file)));
+        return sections.build();
+    }
+
+    private static ImmutableList<String> test(Shrinker.Failing smallest, String file) {
+        Seed seed = smallest.result().scenario().seed();
+        String literal = seed.value() == (int) seed.value() ? seed.toString() : seed.value() + "L";
+        return ImmutableList.of(
+                "@SimTest(scenario = \"" + file + "\", pinned = {" + literal + "})",
+                "void seed" + seed + "Passes(RunResult result) {}");
+    }
+}
