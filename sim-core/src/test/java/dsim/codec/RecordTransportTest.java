@@ -56,6 +56,13 @@ class RecordTransportTest {
         }
     }
 
+    /** The example of the documentation. */
+    sealed interface Message {
+        record News(String text) implements Message {}
+
+        record Received() implements Message {}
+    }
+
     record Blob(ByteString bytes) {}
 
     private static final Address SELF = Address.of("p1", 7_000);
@@ -109,8 +116,12 @@ class RecordTransportTest {
     void matchesItsDocumentation() throws IOException {
         String page = Files.readString(Path.of("docs/record-transport.md"));
 
-        GOLDEN_FRAMES.forEach(frame -> assertTrue(page.contains("`" + frame + "`"), frame));
-        GOLDEN_COUNTS.forEach(count -> assertTrue(page.contains("`" + count + "`"), count));
+        for (Message message : ImmutableList.of(new Message.News("it works"), new Message.Received())) {
+            String frame = HexFormat.of().formatHex(frame(RecordTransport.stream(Message.class), message));
+            String row = "| `" + message + "` | `" + frame.substring(0, 8) + "` | `" + frame.substring(8) + "` |";
+
+            assertTrue(page.replace(" ", "").contains(row.replace(" ", "")), row);
+        }
     }
 
     // There and back.

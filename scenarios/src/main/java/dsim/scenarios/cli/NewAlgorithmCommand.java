@@ -55,7 +55,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
             Path draft = Files.createDirectory(project.resolveSibling("." + name + ".new"));
             try {
                 String version = version(jar);
-                writeFiles(draft, version);
+                writeFiles(draft, name, version);
                 ProjectRepository repository = new ProjectRepository(draft.resolve("repository"), "dsim", version);
                 repository.addJar(jar, ".jar");
                 repository.addJar(junit, "-junit.jar");
@@ -74,7 +74,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
     }
 
     private String checkedName() {
-        if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || SourceVersion.isKeyword(packageName())) {
+        if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || SourceVersion.isKeyword(packageName(name))) {
             throw new UsageException(
                     "'" + name
                             + "' is not a valid name for an algorithm: use lower-case letters, digits and hyphens, such as my-election");
@@ -84,7 +84,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
         return name;
     }
 
-    private String packageName() {
+    private static String packageName(String name) {
         return name.replace("-", "");
     }
 
@@ -94,16 +94,17 @@ final class NewAlgorithmCommand implements Callable<Integer> {
         return BuildVersion.number() + "-" + hash.substring(0, 8);
     }
 
-    private void writeFiles(Path project, String version) throws IOException {
+    /** Writes the project without its copy of dsim. */
+    static void writeFiles(Path project, String name, String version) throws IOException {
         String type = CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, name);
-        String code = "src/main/java/" + packageName() + "/";
+        String code = "src/main/java/" + packageName(name) + "/";
         ImmutableMap<String, String> files = ImmutableMap.<String, String>builder()
                 .put("pom.xml", "pom.xml")
                 .put("README.md", "README.md")
                 .put(code + type + ".java", "Algorithm.java.txt")
                 .put(code + type + "Node.java", "Node.java.txt")
                 .put(code + name + "-all-informed.yaml", "scenario.yaml")
-                .put("src/test/java/" + packageName() + "/" + type + "Test.java", "Test.java.txt")
+                .put("src/test/java/" + packageName(name) + "/" + type + "Test.java", "Test.java.txt")
                 .buildOrThrow();
         for (Map.Entry<String, String> file : files.entrySet()) {
             String template = Resources.toString(
@@ -113,12 +114,12 @@ final class NewAlgorithmCommand implements Callable<Integer> {
                     project.resolve(file.getKey()),
                     template.replace("#name#", name)
                             .replace("#Name#", type)
-                            .replace("#package#", packageName())
+                            .replace("#package#", packageName(name))
                             .replace("#version#", version)
                             .replace("#junit#", JUNIT_VERSION)
                             .replace("#teavm#", TEAVM_VERSION));
         }
-        write(project.resolve("src/main/resources").resolve(PROVIDER), packageName() + "." + type + "\n");
+        write(project.resolve("src/main/resources").resolve(PROVIDER), packageName(name) + "." + type + "\n");
         write(project.resolve(".gitignore"), "target\ndsim-runs\n");
     }
 

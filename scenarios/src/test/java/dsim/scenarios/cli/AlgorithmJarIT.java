@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,58 +14,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An algorithm that was compiled and packed elsewhere works with every command. */
 class AlgorithmJarIT {
 
-    static final String GUIDE = "write-your-own.md";
-
-    private static final Path PAGE = Path.of("../algorithms/docs").resolve(GUIDE);
     private static final String PROVIDER = "META-INF/services/dsim.algorithm.AlgorithmProvider";
 
     @TempDir
     private static Path directory;
 
     @BeforeAll
-    static void compileAndPack() throws Exception {
-        Path source = shown("relay/Relay.java");
-        int errors = ToolProvider.getSystemJavaCompiler()
-                .run(
-                        null,
-                        null,
-                        null,
-                        "-proc:none",
-                        "-d",
-                        directory.resolve("classes").toString(),
-                        source.toString());
-        assertEquals(0, errors);
-        for (String jar : new String[] {"relay.jar", "copy.jar"}) {
-            try (JarOutputStream out = jar(jar)) {
-                try (var classes = Files.list(directory.resolve("classes/relay"))) {
-                    for (Path each : classes.toList()) {
-                        add(out, "relay/" + each.getFileName(), Files.readAllBytes(each));
-                    }
-                }
-                add(out, "relay/relay-once-round.yaml", Files.readAllBytes(shown("relay/relay-once-round.yaml")));
-                add(out, PROVIDER, "relay.Relay\n".getBytes(StandardCharsets.UTF_8));
-            }
-        }
-    }
+    static void compileAndPack() throws IOException {
+Path jar = FirstAlgorithm.build(directory);
+Files.copy(jar, directory.resolve("broadcast.jar"));
+Files.copy(jar, directory.resolve("copy.jar"));
+}
 
-    /** Writes a file that the guide shows, and returns its path. */
-    private static Path shown(String name) throws IOException {
-        String page = Files.readString(PAGE);
-        int start = page.indexOf('\n', page.indexOf("file: " + name)) + 1;
-        Path file = directory.resolve(name);
-        Files.createDirectories(file.getParent());
-        return Files.writeString(file, page.substring(start, page.indexOf("```", start)));
-    }
-
-    private static JarOutputStream jar(String name) throws IOException {
+private static JarOutputStream jar(String name) throws IOException {
         OutputStream file = Files.newOutputStream(directory.resolve(name));
         return new JarOutputStream(file);
     }
@@ -86,21 +57,27 @@ class AlgorithmJarIT {
         return said.complaints();
     }
 
-    @Test
-    void runsTheCommandsOfTheGuide() throws IOException {
-        Shell shell = Shell.in(directory);
+    @ParameterizedTest
+@ValueSource(strings = {"broadcast.Simulate", "broadcast.RunLive"})
+void runsInAHostWithoutAScenario(String program) throws IOException, InterruptedException {
+String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+String classPath = directory.resolve("broadcast.jar") + File.pathSeparator + System.getProperty("java.class.path");
 
-        Files.readString(PAGE).lines().forEach(line -> DocsTest.check(shell, PAGE, line));
-    }
+Process process = new ProcessBuilder(java, "-cp", classPath, program).redirectErrorStream(true).start();
+String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+assertEquals(0, process.waitFor(), out);
+assertTrue(out.contains("Informed[text=it works]"), out);
+}
 
     @Test
     void runsItsScenarioAndReplaysTheRecord() throws IOException {
         String page = out(
                 ExitCode.OK,
                 "--algorithms",
-                "relay.jar",
+                "broadcast.jar",
                 "run",
-                "relay-once-round",
+                "broadcast-all-informed",
                 "--narrate",
                 "--html",
                 "page.html",
@@ -108,12 +85,12 @@ class AlgorithmJarIT {
                 "kept");
 
         assertAll(
-                () -> assertTrue(page.contains("runner1 receives the baton from runner4"), page),
-                () -> assertTrue(page.contains("all-ran"), page),
-                () -> assertTrue(page.contains("dsim --algorithms relay.jar replay kept"), page),
+                () -> assertTrue(page.contains("n5 is informed: it works"), page),
+                () -> assertTrue(page.contains("all-informed"), page),
+                () -> assertTrue(page.contains("dsim --algorithms broadcast.jar replay kept"), page),
                 () -> assertTrue(
-                        Files.readString(directory.resolve("page.html")).contains("all-ran")),
-                () -> assertTrue(out(ExitCode.OK, "--algorithms", "relay.jar", "replay", "kept")
+                        Files.readString(directory.resolve("page.html")).contains("all-informed")),
+                () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "replay", "kept")
                         .startsWith("identical: ")));
     }
 
@@ -121,37 +98,37 @@ class AlgorithmJarIT {
     void isLoadedForAScenarioFileThatNamesIt() throws IOException {
         Files.writeString(directory.resolve("my.yaml"), """
                 stop: {at: 1s}
-                nodes: {r: {run: relay, count: 3, params: {hold: 10ms}}}
-                expect: [{eventually: all-ran}]
+                nodes: {r: {run: broadcast, count: 3, params: {repeat-every: 10ms}}}
+                expect: [{eventually: all-informed}]
                 """);
 
         assertAll(
-                () -> out(ExitCode.OK, "--algorithms", "relay.jar", "run", "my.yaml"),
-                () -> out(ExitCode.OK, "--algorithms", "relay.jar", "check", "my.yaml"),
-                () -> out(ExitCode.OK, "--algorithms", "relay.jar", "sweep", "my.yaml", "--seeds", "1..5"),
-                () -> assertTrue(out(ExitCode.OK, "live", "run", "my.yaml", "--algorithms=relay.jar")
-                        .contains("r1 receives the baton from r3")));
+                () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "run", "my.yaml"),
+                () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "check", "my.yaml"),
+                () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "sweep", "my.yaml", "--seeds", "1..5"),
+                () -> assertTrue(out(ExitCode.OK, "live", "run", "my.yaml", "--algorithms=broadcast.jar")
+                        .contains("r3 is informed: it works")));
     }
 
     @Test
     void hasALiveCommand() {
         String page =
-                out(ExitCode.OK, "--algorithms", "relay.jar", "live", "relay", "3", "--for", "1s", "--hold", "1ms");
+                out(ExitCode.OK, "--algorithms", "broadcast.jar", "live", "broadcast", "3", "--for", "1s", "--repeat-every", "50ms");
 
-        assertTrue(page.contains("runner1 receives the baton from runner3"), page);
+        assertTrue(page.contains("n3 is informed: it works"), page);
     }
 
     @Test
     void isListedAndExplained() {
         assertAll(
-                () -> assertTrue(out(ExitCode.OK, "--algorithms", "relay.jar", "explain", "relay")
-                        .contains("how long a runner holds the baton")),
-                () -> assertTrue(out(ExitCode.OK, "--algorithms", "relay.jar", "explain", "relay-once-round")
-                        .contains("once round four runners")),
+                () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "explain", "broadcast")
+                        .contains("interval between repetitions")),
+                () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "explain", "broadcast-all-informed")
+                        .contains("Does every node receive the news")),
                 () -> assertTrue(
-                        out(ExitCode.OK, "--algorithms", "relay.jar", "list").contains("relay-once-round")),
-                () -> assertTrue(out(ExitCode.OK, "--algorithms", "relay.jar", "list", "metrics")
-                        .contains("handovers")));
+                        out(ExitCode.OK, "--algorithms", "broadcast.jar", "list").contains("broadcast-all-informed")),
+                () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "list", "metrics")
+                        .contains("copies of the news")));
     }
 
     @Test
@@ -161,14 +138,14 @@ class AlgorithmJarIT {
             add(empty, "readme.txt", new byte[0]);
         }
         try (JarOutputStream hollow = jar("hollow.jar")) {
-            add(hollow, PROVIDER, "relay.Missing\n".getBytes(StandardCharsets.UTF_8));
+            add(hollow, PROVIDER, "broadcast.Missing\n".getBytes(StandardCharsets.UTF_8));
         }
         try (JarOutputStream newer = jar("newer.jar");
-                InputStream old = Files.newInputStream(directory.resolve("classes/relay/Relay.class"))) {
+                InputStream old = Files.newInputStream(directory.resolve("broadcast/src/main/java/broadcast/Broadcast.class"))) {
             byte[] bytes = old.readAllBytes();
             bytes[7] = (byte) 200; // the version of the class file
-            add(newer, "relay/Relay.class", bytes);
-            add(newer, PROVIDER, "relay.Relay\n".getBytes(StandardCharsets.UTF_8));
+            add(newer, "broadcast/Broadcast.class", bytes);
+            add(newer, PROVIDER, "broadcast.Broadcast\n".getBytes(StandardCharsets.UTF_8));
         }
 
         assertAll(
@@ -181,15 +158,15 @@ class AlgorithmJarIT {
                 () -> assertTrue(
                         refused("--algorithms", "empty.jar", "list").contains("empty.jar declares no algorithms")),
                 () -> assertTrue(refused("--algorithms", "hollow.jar", "list")
-                        .contains("relay.Missing not found (named in " + PROVIDER + " in "
+                        .contains("broadcast.Missing not found (named in " + PROVIDER + " in "
                                 + directory.resolve("hollow.jar"))),
                 () -> assertTrue(refused("--algorithms", "newer.jar", "list").contains("more recent version")));
     }
 
     @Test
     void rejectsTwoJarsWithTheSameAlgorithm() {
-        String complaint = refused("--algorithms", "relay.jar:copy.jar", "list");
+        String complaint = refused("--algorithms", "broadcast.jar:copy.jar", "list");
 
-        assertTrue(complaint.contains("relay.jar") && complaint.contains("copy.jar"), complaint);
+        assertTrue(complaint.contains("broadcast.jar") && complaint.contains("copy.jar"), complaint);
     }
 }

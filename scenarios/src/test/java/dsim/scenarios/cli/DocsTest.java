@@ -30,16 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The pages of the documentation. Each Java block is a complete source file that compiles. Runs every line of a {@code sh} block that calls {@code scenarios/target/dsim}. It ends with the exit code of the comment
- * behind it ({@code # exit 1}), or with 0. A live command without such a comment or {@code --for} only has its options checked.
- * A page's lines run one after the other in one directory, with a file for each other block that begins with {@code # file:
- * NAME}.
- */
+/** The pages of the documentation, by the conventions in {@code docs/contributing.md}. {@code -Dpages=REGEX} selects some. */
 class DocsTest {
 
     private static final Path ROOT = Path.of("..");
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\\n(.*?)^```");
     private static final Pattern FILE = Pattern.compile("# file: (\\S+)\\n(?s:.*)");
     private static final Pattern LINE = Pattern.compile("scenarios/target/dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
@@ -48,9 +42,6 @@ class DocsTest {
 
     /** They need the simulator for browsers, which only a complete build has. */
     private static final Pattern IN_BROWSER = Pattern.compile("playground .*|.* --live");
-
-    /** A part of a source file. */
-    private static final Pattern QUOTE = Pattern.compile("// from: (\\S+)\n(.*?)```", Pattern.DOTALL);
 
     private static final Pattern TYPE =
             Pattern.compile("^public .*?(?:class|interface|record) (\\w+)", Pattern.MULTILINE);
@@ -78,53 +69,66 @@ class DocsTest {
         }
     }
 
-    static List<Path> pages() throws IOException {
-        List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md")));
-        for (String module : List.of("sim-core", "algorithms", "reports", "scenarios")) {
-            for (String folder : List.of("docs", "src/main/java")) {
-                Path docs = ROOT.resolve(module).resolve(folder);
-                if (Files.isDirectory(docs)) {
-                    try (Stream<Path> files = Files.walk(docs)) {
-                        files.filter(file -> file.toString().endsWith(".md"))
-                                .filter(file -> !file.endsWith(AlgorithmJarIT.GUIDE)) // its commands need the jar
-                                .sorted()
-                                .forEach(pages::add);
-                    }
-                }
-            }
-        }
-        return pages;
+    static List<Page> pages() throws IOException {
+        Pattern selected = Pattern.compile(System.getProperty("pages", ""));
+        return Page.all().stream().filter(page -> selected.matcher(page.toString()).find()).toList();
     }
 
     @ParameterizedTest
     @MethodSource("pages")
-    void showCommandsThatWork(Path page) throws IOException {
-        String text = Files.readString(page);
-        if (text.contains("scenarios/target/dsim new python")) {
+    void showCommandsThatWork(Page page) throws IOException {
+        if (page.text().contains("scenarios/target/dsim new python")) {
             PythonLab.assumePython();
         }
+        if (page.text().contains("--algorithms " + FirstAlgorithm.JAR)) {
+            FirstAlgorithm.build(directory);
+        }
         Shell shell = Shell.in(directory);
+        StringBuilder printed = new StringBuilder();
 
-        for (Matcher block = BLOCK.matcher(text); block.find(); ) {
-            Matcher file = FILE.matcher(block.group(2));
-            if (!block.group(1).equals("sh") && file.matches()) {
-                Files.writeString(directory.resolve(file.group(1)), block.group(2));
-            } else if (block.group(1).equals("sh")) {
-                block.group(2).lines().forEach(line -> check(shell, page, line.strip()));
+        for (Page.Block block : page.blocks()) {
+            Matcher file = FILE.matcher(block.text());
+            if (block.language().equals("sh")) {
+                block.text().lines().forEach(line -> printed.append(run(shell, page, line.strip())));
+            } else if (block.language().equals("output")) {
+                assertPrinted(page, block.text(), printed.toString());
+            } else if (file.matches()) {
+                Files.writeString(directory.resolve(file.group(1)), block.text());
             }
         }
     }
 
-    @Test
-    void quoteTheCurrentSource() throws IOException {
-        String guide = Files.readString(ROOT.resolve("algorithms/docs").resolve(AlgorithmJarIT.GUIDE));
-        Matcher quote = QUOTE.matcher(guide);
+    private static void assertPrinted(Page page, String sample, String printed) {
+        List<String> missing = sample.lines()
+                .map(String::strip)
+                .filter(line -> !line.equals("...") && !printed.contains(line))
+                .toList();
 
-        assertTrue(quote.find());
-        assertTrue(Files.readString(ROOT.resolve(quote.group(1))).contains(quote.group(2)), quote.group());
+        assertTrue(missing.isEmpty(), () -> page + " shows " + missing + ", but its commands print:\n" + printed);
     }
 
-    static void check(Shell shell, Path page, String line) {
+    @Test
+    void linkToFilesAndHeadingsThatExist() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Page page : Page.all()) {
+            for (String link : page.links()) {
+                if (!leadsSomewhere(page, URI.create(link))) {
+                    broken.add(page + ": " + link);
+                }
+            }
+        }
+
+        assertEquals(List.of(), broken);
+    }
+
+    private static boolean leadsSomewhere(Page page, URI link) throws IOException {
+        Path target = link.getPath().isEmpty() ? page.file() : page.file().resolveSibling(link.getPath());
+        return Files.exists(target)
+                && (link.getFragment() == null || Page.isPage(target) && Page.read(target).anchors().contains(link.getFragment()));
+    }
+
+    /** Runs a line if it calls dsim, checks its exit code, and returns what it prints. */
+    private static String run(Shell shell, Page page, String line) {
         Matcher command = LINE.matcher(line);
         if (command.matches()) {
             int expected = command.group(2) == null ? ExitCode.OK : Integer.parseInt(command.group(2));
@@ -138,8 +142,10 @@ class DocsTest {
             }
             Shell.Said said = shell.run(words(isEndless ? arguments + " --help" : arguments));
             assertEquals(expected, said.exitCode(), page + ": " + line + "\n" + said.out() + said.err());
-        }
-    }
+return said.out() + said.err();
+}
+return "";
+}
 
     private static String[] words(String arguments) {
         ImmutableList.Builder<String> words = ImmutableList.builder();
@@ -156,11 +162,8 @@ class DocsTest {
     @Test
     void containValidJavaCode() throws IOException {
         List<Source> sources = new ArrayList<>();
-        for (Path page : pages()) {
-            BLOCK.matcher(Files.readString(page))
-                    .results()
-                    .filter(block -> block.group(1).equals("java"))
-                    .forEach(block -> sources.add(new Source(block.group(2))));
+        for (Page page : Page.all()) {
+page.blocks().stream().filter(block -> block.language().equals("java") && !FirstAlgorithm.owns(block)).forEach(block -> sources.add(new Source(block.text())));
         }
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
 
@@ -180,7 +183,7 @@ class DocsTest {
                         sources)
                 .call();
 
-        assertTrue(sources.size() > 4);
+        assertTrue(sources.size() >= 4);
         assertEquals(List.of(), diagnostics.getDiagnostics());
     }
 
