@@ -133,7 +133,7 @@ public final class Main {
                                         behind,
                                         "Creates a project for an algorithm of your own, in Java or Python.",
                                         "what should be created? For example:",
-                                        console.call().with("new", "algorithm", "my-election")))
+                                        console.call().with("new", "algorithm", "broadcast")))
                 .with("list", () -> new ListCommand(console))
                 .with("explain", () -> new ExplainCommand(console))
                 .with("measure", behind -> StudyCommand.all(console, behind))

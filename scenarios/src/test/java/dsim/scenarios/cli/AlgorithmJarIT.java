@@ -30,12 +30,12 @@ class AlgorithmJarIT {
 
     @BeforeAll
     static void compileAndPack() throws IOException {
-Path jar = FirstAlgorithm.build(directory);
-Files.copy(jar, directory.resolve("broadcast.jar"));
-Files.copy(jar, directory.resolve("copy.jar"));
-}
+        Path jar = FirstAlgorithm.build(directory);
+        Files.copy(jar, directory.resolve("broadcast.jar"));
+        Files.copy(jar, directory.resolve("copy.jar"));
+    }
 
-private static JarOutputStream jar(String name) throws IOException {
+    private static JarOutputStream jar(String name) throws IOException {
         OutputStream file = Files.newOutputStream(directory.resolve(name));
         return new JarOutputStream(file);
     }
@@ -58,17 +58,20 @@ private static JarOutputStream jar(String name) throws IOException {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"broadcast.Simulate", "broadcast.RunLive"})
-void runsInAHostWithoutAScenario(String program) throws IOException, InterruptedException {
-String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-String classPath = directory.resolve("broadcast.jar") + File.pathSeparator + System.getProperty("java.class.path");
+    @ValueSource(strings = {"broadcast.Simulate", "broadcast.RunLive"})
+    void runsInAHostWithoutAScenario(String program) throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String classPath =
+                directory.resolve("broadcast.jar") + File.pathSeparator + System.getProperty("java.class.path");
 
-Process process = new ProcessBuilder(java, "-cp", classPath, program).redirectErrorStream(true).start();
-String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Process process = new ProcessBuilder(java, "-cp", classPath, program)
+                .redirectErrorStream(true)
+                .start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-assertEquals(0, process.waitFor(), out);
-assertTrue(out.contains("Informed[text=it works]"), out);
-}
+        assertEquals(0, process.waitFor(), out);
+        assertTrue(out.contains("Informed[text=it works]"), out);
+    }
 
     @Test
     void runsItsScenarioAndReplaysTheRecord() throws IOException {
@@ -112,8 +115,17 @@ assertTrue(out.contains("Informed[text=it works]"), out);
 
     @Test
     void hasALiveCommand() {
-        String page =
-                out(ExitCode.OK, "--algorithms", "broadcast.jar", "live", "broadcast", "3", "--for", "1s", "--repeat-every", "50ms");
+        String page = out(
+                ExitCode.OK,
+                "--algorithms",
+                "broadcast.jar",
+                "live",
+                "broadcast",
+                "3",
+                "--for",
+                "1s",
+                "--repeat-every",
+                "50ms");
 
         assertTrue(page.contains("n3 is informed: it works"), page);
     }
@@ -125,8 +137,8 @@ assertTrue(out.contains("Informed[text=it works]"), out);
                         .contains("interval between repetitions")),
                 () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "explain", "broadcast-all-informed")
                         .contains("Does every node receive the news")),
-                () -> assertTrue(
-                        out(ExitCode.OK, "--algorithms", "broadcast.jar", "list").contains("broadcast-all-informed")),
+                () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "list")
+                        .contains("broadcast-all-informed")),
                 () -> assertTrue(out(ExitCode.OK, "--algorithms", "broadcast.jar", "list", "metrics")
                         .contains("copies of the news")));
     }
@@ -141,7 +153,8 @@ assertTrue(out.contains("Informed[text=it works]"), out);
             add(hollow, PROVIDER, "broadcast.Missing\n".getBytes(StandardCharsets.UTF_8));
         }
         try (JarOutputStream newer = jar("newer.jar");
-                InputStream old = Files.newInputStream(directory.resolve("broadcast/src/main/java/broadcast/Broadcast.class"))) {
+                InputStream old =
+                        Files.newInputStream(directory.resolve("broadcast/src/main/java/broadcast/Broadcast.class"))) {
             byte[] bytes = old.readAllBytes();
             bytes[7] = (byte) 200; // the version of the class file
             add(newer, "broadcast/Broadcast.class", bytes);

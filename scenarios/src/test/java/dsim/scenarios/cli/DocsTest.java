@@ -71,7 +71,9 @@ class DocsTest {
 
     static List<Page> pages() throws IOException {
         Pattern selected = Pattern.compile(System.getProperty("pages", ""));
-        return Page.all().stream().filter(page -> selected.matcher(page.toString()).find()).toList();
+        return Page.all().stream()
+                .filter(page -> selected.matcher(page.toString()).find())
+                .toList();
     }
 
     @ParameterizedTest
@@ -91,7 +93,7 @@ class DocsTest {
             if (block.language().equals("sh")) {
                 block.text().lines().forEach(line -> printed.append(run(shell, page, line.strip())));
             } else if (block.language().equals("output")) {
-                assertPrinted(page, block.text(), printed.toString());
+                assertPrinted(page, block.text(), printed.toString().replace('\u00a0', ' '));
             } else if (file.matches()) {
                 Files.writeString(directory.resolve(file.group(1)), block.text());
             }
@@ -124,7 +126,8 @@ class DocsTest {
     private static boolean leadsSomewhere(Page page, URI link) throws IOException {
         Path target = link.getPath().isEmpty() ? page.file() : page.file().resolveSibling(link.getPath());
         return Files.exists(target)
-                && (link.getFragment() == null || Page.isPage(target) && Page.read(target).anchors().contains(link.getFragment()));
+                && (link.getFragment() == null
+                        || Page.isPage(target) && Page.read(target).anchors().contains(link.getFragment()));
     }
 
     /** Runs a line if it calls dsim, checks its exit code, and returns what it prints. */
@@ -142,10 +145,10 @@ class DocsTest {
             }
             Shell.Said said = shell.run(words(isEndless ? arguments + " --help" : arguments));
             assertEquals(expected, said.exitCode(), page + ": " + line + "\n" + said.out() + said.err());
-return said.out() + said.err();
-}
-return "";
-}
+            return said.out() + said.err();
+        }
+        return "";
+    }
 
     private static String[] words(String arguments) {
         ImmutableList.Builder<String> words = ImmutableList.builder();
@@ -163,7 +166,9 @@ return "";
     void containValidJavaCode() throws IOException {
         List<Source> sources = new ArrayList<>();
         for (Page page : Page.all()) {
-page.blocks().stream().filter(block -> block.language().equals("java") && !FirstAlgorithm.owns(block)).forEach(block -> sources.add(new Source(block.text())));
+            page.blocks().stream()
+                    .filter(block -> block.language().equals("java") && !FirstAlgorithm.owns(block))
+                    .forEach(block -> sources.add(new Source(block.text())));
         }
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
 

@@ -26,7 +26,8 @@ final class FirstAlgorithm {
 
     /** Whether a block quotes or extends the project. */
     static boolean owns(Page.Block block) {
-        return Stream.of(QUOTE, FILE, INSERTION).anyMatch(kind -> kind.matcher(block.text()).matches());
+        return Stream.of(QUOTE, FILE, INSERTION)
+                .anyMatch(kind -> kind.matcher(block.text()).matches());
     }
 
     /** Creates {@link #JAR} below a directory. Fails if a page misquotes the project, or adds code that does not compile. */
@@ -48,7 +49,16 @@ final class FirstAlgorithm {
 
         Path jar = directory.resolve(JAR);
         Files.createDirectories(jar.getParent());
-        run("jar", "-cf", jar.toString(), "-C", project + "/src/main/java", ".", "-C", project + "/src/main/resources", ".");
+        run(
+                "jar",
+                "-cf",
+                jar.toString(),
+                "-C",
+                project + "/src/main/java",
+                ".",
+                "-C",
+                project + "/src/main/resources",
+                ".");
         return jar;
     }
 

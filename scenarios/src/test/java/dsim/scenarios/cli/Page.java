@@ -43,7 +43,10 @@ record Page(Path file, String text) {
     }
 
     List<Block> blocks() {
-        return BLOCK.matcher(text).results().map(block -> new Block(block.group(1), block.group(2))).toList();
+        return BLOCK.matcher(text)
+                .results()
+                .map(block -> new Block(block.group(1), block.group(2)))
+                .toList();
     }
 
     /** The targets of relative links and images. */
@@ -54,7 +57,9 @@ record Page(Path file, String text) {
     /** The anchors that GitHub gives to the headings. */
     List<String> anchors() {
         return inProse(HEADING)
-                .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\d _-]", "").replace(' ', '-'))
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\d _-]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 
