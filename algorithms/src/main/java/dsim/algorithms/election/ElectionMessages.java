@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.algorithms.election.ElectionCost.Count;
 import dsim.check.Measurement;
 import dsim.check.Metric;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.LinkedHashMap;
@@ -21,7 +22,8 @@ public final class ElectionMessages implements Metric {
 
     private final ImmutableMap<Class<?>, String> counted;
     private final ImmutableMap<Class<?>, String> others;
-    private final Map<Class<?>, Tally> tallies = new LinkedHashMap<>();
+    private final Map<String, Tally> tallies = new LinkedHashMap<>();
+    private final ElectionVerbs verbs = new ElectionVerbs();
     private final Set<Address> down = new LinkedHashSet<>();
 
     /**
@@ -33,8 +35,8 @@ public final class ElectionMessages implements Metric {
     public ElectionMessages(ImmutableMap<Class<?>, String> counted, ImmutableMap<Class<?>, String> others) {
         this.counted = counted;
         this.others = others;
-        counted.keySet().forEach(type -> tallies.put(type, new Tally()));
-        others.keySet().forEach(type -> tallies.put(type, new Tally()));
+        counted.values().forEach(kind -> tallies.put(kind, new Tally()));
+        others.values().forEach(kind -> tallies.put(kind, new Tally()));
     }
 
     @Override
@@ -42,7 +44,7 @@ public final class ElectionMessages implements Metric {
         switch (event.kind()) {
             case START -> down.remove(event.node());
             case CRASH -> down.add(event.node());
-            case SEND -> onSend(event.subject().getClass(), event.peer());
+            case SEND -> onSend(event);
             default -> {}
         }
     }
@@ -52,11 +54,18 @@ public final class ElectionMessages implements Metric {
         return KINDS;
     }
 
-    private void onSend(Class<?> type, Address to) {
-        Tally tally = tallies.get(type);
+    private void onSend(TraceEvent send) {
+        Class<?> type = send.subject().getClass();
+        String kind = send.subject() instanceof Payload message
+                ? verbs.kindOf(send, message).orElse(null)
+                : counted.getOrDefault(type, others.get(type));
+        if (ElectionCost.ELECTION.equals(kind)) {
+            verbs.onElection(send);
+        }
+        Tally tally = tallies.get(kind);
         if (tally != null) {
             tally.all++;
-            tally.toDead += down.contains(to) ? 1 : 0;
+            tally.toDead += down.contains(send.peer()) ? 1 : 0;
         }
     }
 
@@ -76,9 +85,8 @@ public final class ElectionMessages implements Metric {
 
     private ElectionCost costOf(ImmutableMap<Class<?>, String> types) {
         ImmutableMap.Builder<String, Count> kinds = ImmutableMap.builder();
-        tallies.forEach((type, tally) -> {
-            String kind = types.get(type);
-            if (kind != null) {
+        tallies.forEach((kind, tally) -> {
+            if (types.containsValue(kind)) {
                 kinds.put(kind, new Count(tally.all, tally.toDead));
             }
         });

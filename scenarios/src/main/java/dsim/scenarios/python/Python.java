@@ -1,6 +1,7 @@
 package dsim.scenarios.python;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
@@ -8,8 +9,11 @@ import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
+import dsim.algorithms.election.ElectionMessages;
+import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
 import dsim.sim.socket.PayloadTransport;
 import dsim.trace.Payload;
@@ -32,6 +36,9 @@ public final class Python {
     /** The check that every scenario with programs has. */
     public static final CheckDefinition<PythonConfig> NO_EXCEPTION = new CheckDefinition<>(
             "no-exception", "no thread of a program ends with an exception", (run, shared) -> noException(run));
+
+    /** The metric that reports show only if the programs have elected. */
+    public static final String ELECTION_MESSAGES = "election.messages";
 
     private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
 
@@ -58,6 +65,11 @@ public final class Python {
                     "never two live leaders for longer than 'handover'",
                     (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run))
             .check("two-leaders", "two live nodes lead at once", (run, shared) -> LeaderChecks.two(shared.of(LEADERS)))
+            .metric(
+                    ELECTION_MESSAGES,
+                    MetricDefinition.Unit.COUNT,
+                    "election messages by type; those to dead nodes separately",
+                    () -> new ElectionMessages(GroupMessage.COUNTED, ImmutableMap.of()))
             .narrator(new Sentences()
                     .on(ProgramObservation.Printed.class, (node, printed) -> node + ": " + printed.line())
                     .on(

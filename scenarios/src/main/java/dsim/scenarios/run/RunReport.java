@@ -29,6 +29,7 @@ import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.python.ProgramObservation;
+import dsim.scenarios.python.Python;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -377,7 +378,10 @@ public final class RunReport {
         }
         result.metrics().forEach((name, measured) -> {
             boolean isUnknown = world == World.LIVE && measured.samples() == 0; // only a simulation could tell
-            metrics.add(new Fact(name, IN_SENTENCE.contains(name) || isUnknown ? "" : name, value(measured)));
+            boolean isIdle = name.equals(Python.ELECTION_MESSAGES)
+                    && measured.samples() == 0
+                    && result.scenario().hasPrograms();
+            metrics.add(new Fact(name, IN_SENTENCE.contains(name) || isUnknown || isIdle ? "" : name, value(measured)));
         });
         return new Facts("metrics", "Metrics", metrics.build());
     }

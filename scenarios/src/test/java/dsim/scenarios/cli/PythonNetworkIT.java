@@ -129,6 +129,34 @@ class PythonNetworkIT {
     }
 
     @Test
+    void countAnOkOnlyAsTheAnswerToAnElection() throws IOException {
+        lab.write("a.py", """
+                s = socket.socket(type=2); s.bind(('', 7000))
+                while True: s.sendto(b'OK', s.recvfrom(99)[1])
+                """);
+        lab.write("b.py", """
+                s = socket.socket(type=2)
+                for verb in b'PROBE', b'elect', b'ELECTION', b'PROBE', b'Victory': s.sendto(verb, ('a', 7000)); s.recv(9)
+                input()
+                """);
+
+        lab.run("""
+                nodes: {a: {python: a.py}, b: {python: b.py}}
+                expect: [{metric: election.messages, min: 5, max: 5}]
+                """).assertSays(0, "ELECTION 2", "OK 2", "COORDINATOR 1");
+    }
+
+    @Test
+    void sendAnHttpRequestAsOneMessage() throws IOException {
+        lab.write("a.py", "import http.server as h; h.HTTPServer(('', 80), h.BaseHTTPRequestHandler).serve_forever()");
+        lab.write(
+                "b.py",
+                "import http.client as h; c = h.HTTPConnection('a'); c.request('POST', '/vote', 'me'); input()");
+
+        lab.run("nodes: {a: {python: a.py}, b: {python: b.py}}").assertSays(0, "2 (HTTP 1, vote 1)");
+    }
+
+    @Test
     void electWithTheMembersOfAGcd() throws IOException {
         lab.write("a.py", """
                 s = socket.create_server(('localhost', 0))

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Names the messages of programs by their content: by a field such as {@code type}, else by the first word of the text, JSON or
- * pickle. A length before it is skipped. Names enter the digest. Nothing is executed.
+ * Names the messages of programs by their content: by a field such as {@code type}, else by the path of an HTTP request, else by
+ * the first word of the text, JSON or pickle. A length before it is skipped. Names enter the digest. Nothing is executed.
  */
 final class Payloads {
 
@@ -43,10 +43,16 @@ final class Payloads {
     /** Neither a hash nor a part of a number, date or UUID. */
     private static final String WORD = "(?<![\\w-])(?![0-9a-f]{8,}\\b)([A-Za-z]\\w{1,31})\\b";
 
+    private static final String HTTP_REQUEST = "[A-Z]{3,7} \\S+ HTTP/1";
+    private static final String HTTP_START = HTTP_REQUEST + "|HTTP/1";
+    private static final Pattern HTTP_HEAD = Pattern.compile("(?s)(?:" + HTTP_START + ").*\r\n\r\n");
+
     private static final ImmutableList<Pattern> NAMES = Stream.of(
                     "(?i)[\"'](?:(?:m|msg|message|request|req)_?)?(?:type|kind|cmd|command|action|method|op|operation|event|rpc|verb)[\"'][:,] ?[\"']"
                             + WORD,
                     "<methodName>" + WORD,
+                    "^(?=" + HTTP_REQUEST + ")[A-Z]+ [^ ?]*/([A-Za-z][A-Za-z_-]{1,31})[/? ]",
+                    "^(?=" + HTTP_START + ")([A-Z]+)",
                     "(?i)[\"'](?:msg|message|request|status|name)[\"']: ?[\"']" + WORD,
                     WORD)
             .map(Pattern::compile)
@@ -65,11 +71,19 @@ final class Payloads {
         return new Payload(type, shown, ByteString.of(bytes), isDatagram);
     }
 
+    /** Whether the bytes are the head of an HTTP message. Python writes the body separately. */
+    static boolean isHttpHead(byte[] bytes) {
+        return bytes.length <= EXAMINED
+                && HTTP_HEAD
+                        .matcher(new String(bytes, StandardCharsets.ISO_8859_1))
+                        .matches();
+    }
+
     private static String name(String text) {
         return NAMES.stream()
                 .map(name -> name.matcher(text))
                 .filter(Matcher::find)
-                .map(found -> found.group(1))
+                .map(found -> found.group(1).replace('-', '_'))
                 .findFirst()
                 .orElse(UNNAMED);
     }

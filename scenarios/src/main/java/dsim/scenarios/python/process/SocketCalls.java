@@ -144,7 +144,9 @@ final class SocketCalls {
     }
 
     private void write(int socket, byte[] bytes) {
-        if (writes == PythonConfig.Writes.MERGED) {
+        boolean isHttp =
+                writes == PythonConfig.Writes.WHOLE && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
+        if (isHttp || writes == PythonConfig.Writes.MERGED) {
             held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
         } else if (writes == PythonConfig.Writes.SPLIT && bytes.length > 1) {
             int cut = 1 + machine.random("splits").below(bytes.length - 1);

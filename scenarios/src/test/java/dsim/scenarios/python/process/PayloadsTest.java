@@ -21,6 +21,10 @@ class PayloadsTest {
             ["JOIN", 4]                                 | JOIN
             2000-01-01T00:00:01.5                       | Data
             deadbeef0123:Gossip#4                       | Gossip
+            POST /raft/request-vote/3?to=/me HTTP/1.1   | request_vote
+            POST /message HTTP/1.1 {"type": "PING"}     | PING
+            GET / HTTP/1.1                              | GET
+            HTTP/1.1 200 OK {"status": "ok"}            | HTTP
             <methodCall><methodName>elect</methodName>  | elect
             """)
     void nameTexts(String text, String type) {

@@ -1,0 +1,32 @@
+package dsim.algorithms.election;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import dsim.actor.Address;
+import dsim.trace.Payload;
+import dsim.trace.TraceEvent;
+import java.util.Optional;
+
+/** Recognizes the election messages of programs by their usual names. {@code OK} counts only as the answer to an election. */
+final class ElectionVerbs {
+
+    /** A node is here once for each election message that it has not answered. */
+    private final Multiset<Address> unanswered = LinkedHashMultiset.create();
+
+    /** The kind of the message that an event sends; empty if it is no part of an election. */
+    Optional<String> kindOf(TraceEvent send, Payload message) {
+        return switch (Ascii.toUpperCase(message.type())) {
+            case "ELECTION", "ELECT" -> Optional.of(ElectionCost.ELECTION);
+            case "COORDINATOR", "COORDINATE", "I_AM_LEADER", "LEADER", "VICTORY", "ELECTED", "ANNOUNCE" ->
+                Optional.of(ElectionCost.COORDINATOR);
+            case "OK", "OKAY", "GOT_IT", "ANSWER" ->
+                unanswered.remove(send.node()) ? Optional.of(ElectionCost.OK) : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    void onElection(TraceEvent send) {
+        unanswered.add(send.peer());
+    }
+}
