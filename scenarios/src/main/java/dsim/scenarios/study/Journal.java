@@ -6,6 +6,7 @@ import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.python.process.ProgramVersion;
+import dsim.scenarios.python.process.PythonRun;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.stored.Build;
@@ -172,12 +173,13 @@ public final class Journal implements Closeable {
     }
 
     /**
-     * The summary of a run; empty if the journal does not hold it.
+     * The summary of a run; empty if the journal does not hold it, or if it depends on files that the key does not cover.
      *
      * @param point the {@linkplain #keyOf key} of the point
      */
     Optional<RunSummary> find(String point, Seed seed) {
-        return Optional.ofNullable(kept.get(name(point, seed)));
+        return Optional.ofNullable(kept.get(name(point, seed)))
+                .filter(run -> !run.metrics().containsKey(PythonRun.UNHASHED));
     }
 
     /**

@@ -58,6 +58,25 @@ class PythonCommandsIT {
         lab.dsim("sweep lab/s.yaml --seeds 1").assertSays(1, "no-exception");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"exec(open(name + '.py').read())", "__import__(name)"})
+    void reuseNoResultThatDependsOnAFileWithAComputedName(String use) throws IOException {
+        lab.write("lab/a.py", "name = 'EXTRA'.lower(); " + use);
+        lab.write("lab/extra.py", "");
+        lab.dsim("run lab/s.yaml").assertSays(0, "the programs read extra.py");
+        lab.dsim("sweep lab/s.yaml --seeds 1").assertSays(0);
+
+        lab.write("lab/extra.py", "broken");
+
+        lab.dsim("sweep lab/s.yaml --seeds 1").assertSays(1, "no-exception");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sweep", "hunt"})
+    void refuseACluster(String command) {
+        lab.dsim(command + " lab/s.yaml --on local[1]").assertSays(2, "remove --on");
+    }
+
     @Test
     void checkWithoutRunning() throws IOException {
         lab.write("lab/a.py", "os.fork()");

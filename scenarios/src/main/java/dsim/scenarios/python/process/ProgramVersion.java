@@ -38,24 +38,40 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
         if (!scenario.hasPrograms()) {
             return Optional.empty();
         }
+        SortedMap<String, String> hashes = Maps.transformValues(filesOf(scenario), ProgramVersion::hash);
+        return Optional.of(new ProgramVersion(Interpreter.version(), ImmutableSortedMap.copyOf(hashes)));
+    }
+
+    /** The files that have a hash, by their keys in {@link #files}. */
+    static SortedMap<String, Path> filesOf(Scenario scenario) {
         List<String> typed = scenario.workload().stream()
                 .map(action -> action.message() instanceof Payload line ? line.text() : "")
                 .toList();
-        SortedMap<String, String> hashes = new TreeMap<>();
+        SortedMap<String, Path> files = new TreeMap<>();
         try {
             for (List<PythonNode> group : Multimaps.asMap(Multimaps.index(PythonNode.all(scenario), PythonNode::group))
                     .values()) {
                 Path folder = Path.of(group.get(0).config().folder()).toRealPath();
                 for (Path file : ProgramFiles.of(group, typed)) {
-                    hashes.put(
-                            group.get(0).group() + ": " + folder.relativize(file),
-                            MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString());
+                    files.put(group.get(0).group() + ": " + folder.relativize(file), file);
                 }
             }
         } catch (IOException e) {
-            throw new ProgramException("a file of the programs cannot be read: " + e.getMessage(), e);
+            throw unreadable(e);
         }
-        return Optional.of(new ProgramVersion(Interpreter.version(), ImmutableSortedMap.copyOf(hashes)));
+        return files;
+    }
+
+    private static String hash(Path file) {
+        try {
+            return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static ProgramException unreadable(IOException cause) {
+        return new ProgramException("a file of the programs cannot be read: " + cause.getMessage(), cause);
     }
 
     public ImmutableMap<String, Object> json() {

@@ -14,6 +14,7 @@ import dsim.sim.socket.SocketEvent;
 import dsim.trace.Payload;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -139,6 +140,7 @@ final class PythonProgram implements Program {
             case "exception" ->
                 machine.emit(new ProgramObservation.Raised(text(words, 0), text(words, 1), texts(words, 2)));
             case "warning" -> run.warn(node, text(words, 0));
+            case "read" -> run.onRead(Path.of(text(words, 0)));
             case "clock" -> machine.adjustClock(Duration.ofNanos(Long.parseLong(words.get(0))));
             case "limit" -> throw machine.limitReached(node.name() + " " + text(words, 0));
             case "unsupported" ->

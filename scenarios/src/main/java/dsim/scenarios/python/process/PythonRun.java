@@ -2,7 +2,9 @@ package dsim.scenarios.python.process;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dsim.random.Seed;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.python.PythonConfig;
 import dsim.scenarios.python.WatchRule;
 import dsim.sim.socket.Machine;
@@ -20,6 +22,9 @@ import java.util.function.Function;
 /** What the programs of one run share: the fork server, their disks, and the warnings. */
 public final class PythonRun implements AutoCloseable {
 
+    /** The metric that counts {@link #unhashedFiles}, if there are any. Such a run is never reused. */
+    public static final String UNHASHED = "files.unhashed";
+
     private static final int WARNINGS_MAX = 20;
     private static final int NAMES_MAX = 5;
 
@@ -32,6 +37,7 @@ public final class PythonRun implements AutoCloseable {
     private final Map<String, Set<String>> warnings = new LinkedHashMap<>();
 
     private final Set<Rule> unmatched = new LinkedHashSet<>();
+    private final Set<Path> read = new LinkedHashSet<>();
 
     /**
      * Prepares a run.
@@ -76,6 +82,19 @@ public final class PythonRun implements AutoCloseable {
         if (warnings.size() < WARNINGS_MAX || warnings.containsKey(text)) {
             warnings.computeIfAbsent(text, any -> new LinkedHashSet<>()).add(node.name());
         }
+    }
+
+    void onRead(Path file) {
+        read.add(file);
+    }
+
+    /** The user's files that the programs have read, but that their {@link ProgramVersion} does not cover. */
+    public ImmutableList<Path> unhashedFiles(Scenario scenario) {
+        if (read.isEmpty()) {
+            return ImmutableList.of();
+        }
+        Set<Path> hashed = Set.copyOf(ProgramVersion.filesOf(scenario).values());
+        return ImmutableList.copyOf(Sets.difference(read, hashed));
     }
 
     void onMatch(PythonNode node, WatchRule rule) {

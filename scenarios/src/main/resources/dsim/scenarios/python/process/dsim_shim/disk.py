@@ -82,6 +82,15 @@ def to_read(path: str) -> str:
     return os.path.join(*_locate(path))
 
 
+def is_original(path: str) -> bool:
+    """Whether a path leads to a file outside the node's disk."""
+    try:
+        seen = stat(to_read(path))
+        return modes.S_ISREG(seen.st_mode) and os.path.samestat(seen, stat(absolute(path)))
+    except OSError:
+        return False
+
+
 def to_write(path: str) -> str:
     """The real path for creating, changing or removing. No link leads from it to the user's files."""
     real = ""

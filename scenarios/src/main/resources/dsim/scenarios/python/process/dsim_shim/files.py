@@ -50,7 +50,14 @@ def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *nam
     return call
 
 
+def _report_input(path: str) -> None:
+    if disk.is_original(path) and not disk.is_device(path):
+        reports.input_file(disk.absolute(path))
+
+
 def _os_open(path: Any, flags: int, mode: int = 0o666, **options: Any) -> Any:
+    if not flags & (os.O_TRUNC | os.O_WRONLY):
+        _report_input(os.fsdecode(path))
     if flags & WRITE_FLAGS:
         _written_at[disk.to_read(os.fsdecode(path))] = time.time()
     translate = disk.to_write if flags & WRITE_FLAGS else disk.to_read
@@ -171,6 +178,7 @@ def _redirect_databases(sqlite: Any) -> None:
         name = os.fsdecode(database)
         if name.startswith("file:"):
             reports.unsupported("sqlite3.connect with a URI")
+        _report_input(name)
         return connect(name if name == ":memory:" else disk.to_write(name), *args, **options)
 
     replace(sqlite, connect=on_disk)

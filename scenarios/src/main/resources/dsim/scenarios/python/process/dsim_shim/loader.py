@@ -69,7 +69,10 @@ def install(cache: str) -> None:
     load_library = SourceFileLoader.get_code
 
     def get_code(loader: SourceFileLoader, name: str) -> types.CodeType | None:
-        return _load(loader.path) if reports.is_program(loader.path) else load_library(loader, name)
+        if not reports.is_program(loader.path):
+            return load_library(loader, name)
+        reports.input_file(os.path.abspath(loader.path))
+        return _load(loader.path)
 
     patching.replace(SourceFileLoader, get_code=get_code)
     vars(builtins).update(__dsim_round__=scheduler.charge, __dsim_class__=identity.stabilize)

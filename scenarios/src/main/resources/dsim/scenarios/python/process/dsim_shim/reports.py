@@ -19,6 +19,7 @@ FRAMES_MAX = 12
 
 _SHIM = os.path.dirname(__file__) + os.sep
 _LIBRARY = os.path.dirname(os.__file__) + os.sep
+_SYSTEM = ("/etc/", "/usr/share/", "/usr/lib/")
 _MEMORY_ADDRESS = re.compile(r"(?<= at 0x)[0-9a-f]{9,}")
 
 folder = ""
@@ -61,6 +62,12 @@ def warn(text: str) -> None:
     if where not in _warnings:
         _warnings.add(where)
         channel.send("warning", portable(f"{where}: {text}"))
+
+
+def input_file(path: str) -> None:
+    """Reports a file that the run depends on, unless it belongs to the installation."""
+    if is_program(path) and not path.startswith(_SYSTEM) and path != sys.executable:
+        channel.send("read", channel.encode(path))
 
 
 def unsupported(call: str) -> NoReturn:
