@@ -31,7 +31,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PythonOracleIT {
 
     @ParameterizedTest
-    @ValueSource(strings = {"tcp.py", "udp.py", "concurrency.py", "servers.py", "storage.py", "values.py"})
+    @ValueSource(
+            strings = {
+                "tcp.py",
+                "udp.py",
+                "concurrency.py",
+                "servers.py",
+                "storage.py",
+                "values.py",
+                "controls.py",
+                "multicast.py"
+            })
     void printsWhatTheProgramPrintsWithoutIt(String program, @TempDir Path directory) throws Exception {
         PythonLab.assumePython();
         String source = Resources.toString(

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,34 @@ class PythonProcessIT {
         lab.write("a.py", program);
 
         lab.run(ALONE).assertSays(exitCode, message);
+    }
+
+    @Test
+    void findsModulesByTheCommandLineAndRefusesNativeOnes() throws IOException {
+        lab.write("lib/helper.py", "import zmq");
+        lab.write("lib/zmq.py", "");
+        lab.write("a.py", "import helper");
+
+        lab.run("nodes: {a: {python: PYTHONPATH=lib a.py}}").assertSays(2, "helper.py:2: import zmq is not supported");
+    }
+
+    @Test
+    void readsTypedLinesWithoutBlocking() throws IOException {
+        lab.write("a.py", "os.set_blocking(0, False); print(sys.stdin.read().split(), os.get_terminal_size().columns)");
+
+        lab.run("nodes: {a: {python: a.py, input: [x, z]}}").assertSays(0, "['x', 'z'] 80");
+    }
+
+    @Test
+    void servesFlaskInDebugMode() throws IOException {
+        lab.write(
+                "a.py", "import flask; app = flask.Flask('a'); app.route('/')(lambda: 'served'); app.run(debug=True)");
+        lab.write("b.py", "import urllib.request as u; print(u.urlopen('http://localhost:5000').read())");
+
+        Shell.Said said = lab.run("nodes: {a: {python: a.py}, b: {python: b.py, start: {at: 1s}}}");
+
+        Assumptions.assumeFalse(said.out().contains("No module named 'flask'"));
+        said.assertSays(0, "b: b'served'");
     }
 
     @Tag("proof")

@@ -9,7 +9,7 @@ import sys
 from typing import Any
 
 from . import names, reports, scheduler
-from .patching import replace
+from .patching import after_import, replace
 
 PING_SECONDS = 0.002
 PING_TIMEOUT_SECONDS = 1.0
@@ -83,6 +83,12 @@ class Popen:
     terminate = __exit__ = kill
 
 
+def _skip_reloader(reloader: Any) -> None:
+    """With `debug=True`, Flask serves in a second process, to restart it after edits. A run has no edits."""
+    replace(reloader, run_with_reloader=lambda serve, *_args, **_options: serve())
+
+
 def install() -> None:
+    after_import("werkzeug._reloader", _skip_reloader)
     replace(os, system=_system)
     replace(subprocess, Popen=Popen)

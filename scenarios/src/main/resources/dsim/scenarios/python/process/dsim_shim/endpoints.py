@@ -26,7 +26,6 @@ _FAILURES = {
 }
 
 descriptors: dict[int, Endpoint] = {}
-multicast_groups: set[str] = set()
 
 _bound: dict[int, Endpoint] = {}
 _numbers = itertools.count(1)
@@ -48,12 +47,14 @@ class Endpoint:
         self.remote: Address | None = None
         self.twin: Endpoint | None = None  # the other end of a socket pair
         self.options: dict[tuple[int, int], int | bytes] = {}
+        self.groups: set[str] = set()
         self.stream = bytearray()
         self.datagrams: deque[tuple[bytes, Address]] = deque()
         self.backlog: deque[Endpoint] = deque()
         self.error = 0
         self.empty_reads = 0
         self.empty_read_at = -1
+        self.is_nonblocking = False
         self.is_listening = False
         self.is_connecting = False
         self.is_connected = False
@@ -183,7 +184,7 @@ class Endpoint:
     def _takes_datagram(self, ip: str, port: int, to_ip: str) -> bool:
         if self.remote:
             return self.remote[1] == port and (self.remote[0] in (ip, names.own_ip) or ip == names.LOOPBACK)
-        return to_ip in multicast_groups or not names.is_multicast(to_ip)
+        return not names.is_multicast(to_ip) or any(to_ip in each.groups for each in descriptors.values())
 
     def on_eof(self) -> None:
         self.has_eof = self.has_fin = True

@@ -5,6 +5,7 @@ from __future__ import annotations
 import _posixsubprocess
 import signal
 import sys
+from importlib.machinery import PathFinder
 from typing import Any
 
 from . import files, reports
@@ -25,8 +26,9 @@ _NATIVE_PACKAGES = frozenset((
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in _EVENTS:
         reports.unsupported(event)
-    elif event == "import" and arguments[0].partition(".")[0] in _NATIVE_PACKAGES:
-        reports.unsupported("import " + arguments[0])
+    elif event == "import" and (package := arguments[0].partition(".")[0]) in _NATIVE_PACKAGES:
+        if PathFinder.find_spec(package):  # else the import fails, which libraries that merely try it expect
+            reports.unsupported("import " + arguments[0])
     elif event == "open" and arguments[2] & files.WRITE_FLAGS and not isinstance(arguments[0], int):
         if not files.is_redirected(sys._getframe(1)):
             reports.unsupported(f"writing {arguments[0]} without open()")

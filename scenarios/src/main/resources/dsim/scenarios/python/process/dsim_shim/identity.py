@@ -21,8 +21,13 @@ _LIBRARY_MODULES = (
     "asyncio.futures",
     "asyncio.streams",
     "asyncio.queues",
+    "asyncio.protocols",
     "asyncio.selector_events",
+    "twisted.internet.abstract",
 )
+
+_SENDS_IDS = "/rpyc/"
+"""This package names remote objects by their `id`."""
 
 _serials = itertools.count(1)
 _numbers: dict[int, tuple[int, object]] = {}
@@ -73,7 +78,7 @@ def _stabilize_module(module: Any) -> None:
 
 def _id(thing: object) -> int:
     caller = sys._getframe(1).f_code.co_filename
-    is_numbered = type(thing).__hash__ is _hash or reports.is_program(caller)
+    is_numbered = type(thing).__hash__ is _hash or reports.is_program(caller) or _SENDS_IDS in caller
     return _number(thing) if is_numbered else address_of(thing)
 
 

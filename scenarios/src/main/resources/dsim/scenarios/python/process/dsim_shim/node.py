@@ -80,6 +80,8 @@ def _prepare(setup: dict[str, Any]) -> None:
         resource.setrlimit(resource.RLIMIT_FSIZE, (FILE_BYTES_MAX, FILE_BYTES_MAX))
     os.chdir(setup["cwd"])
     os.environ.update(setup["environment"])
+    if modules := setup["environment"].get("PYTHONPATH"):
+        sys.path[:0] = map(os.path.abspath, modules.split(os.pathsep))
     time.tzset()
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], is_shared=setup["shared"])

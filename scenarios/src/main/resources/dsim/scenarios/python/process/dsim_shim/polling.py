@@ -30,7 +30,7 @@ def _events(descriptor: int) -> int:
             | POLLHUP * endpoint.is_idle()
         )
     if descriptor == 0:
-        return POLLIN * bool(terminal.typed)
+        return POLLIN * bool(terminal.keyboard.typed)
     return POLLIN | POLLOUT if descriptor < endpoints.FIRST_DESCRIPTOR else POLLNVAL
 
 

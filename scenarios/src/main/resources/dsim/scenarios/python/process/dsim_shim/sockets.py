@@ -45,6 +45,7 @@ class Socket:
                 self._dsim_timeout = 0.0
             fileno = Endpoint(int(family), kind).open()
         self._dsim_endpoint = endpoints.lookup(fileno)
+        self._dsim_endpoint.is_nonblocking |= self._dsim_timeout == 0
         self._dsim_descriptor = fileno
 
     family = property(lambda self: self._dsim_endpoint.family)
@@ -63,7 +64,9 @@ class Socket:
     def __blocking(self, is_ready: Callable[[], object], action: Callable[[], Any], flags: int = 0) -> Any:
         """Waits, then acts. As on Linux, the socket stays open meanwhile, even if another thread closes it."""
         endpoint = self.__open()
-        timeout = 0 if flags & MSG_DONTWAIT and not self._dsim_timeout else self._dsim_timeout
+        timeout = self._dsim_timeout
+        if timeout is None and (flags & MSG_DONTWAIT or endpoint.is_nonblocking):
+            timeout = 0
         scheduler.current.multiplexes |= timeout == 0
         endpoint.references += 1
         try:
@@ -127,7 +130,7 @@ class Socket:
                 raise error(errno.EISCONN)
             endpoint.connect(remote)
             endpoint.has_unreported_connect = True
-            if self._dsim_timeout == 0:
+            if endpoint.is_nonblocking and not self._dsim_timeout:
                 raise error(errno.EINPROGRESS)
         elif self.__after_handshake().is_connecting and self._dsim_timeout is not None:
             raise error(errno.EALREADY)
@@ -268,9 +271,9 @@ class Socket:
     def setsockopt(self, level: int, option: int, value: object) -> None:
         self.__open().options[level, option] = int(value) if isinstance(value, int) else _bytes(value)
         if (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
-            endpoints.multicast_groups.add(_socket.inet_ntoa(_bytes(value)[:4]))
+            self._dsim_endpoint.groups.add(_socket.inet_ntoa(_bytes(value)[:4]))
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_DROP_MEMBERSHIP):
-            endpoints.multicast_groups.discard(_socket.inet_ntoa(_bytes(value)[:4]))
+            self._dsim_endpoint.groups.discard(_socket.inet_ntoa(_bytes(value)[:4]))
 
     def getsockopt(self, level: int, option: int, size: int = 0) -> int | bytes:
         endpoint = self.__open()
@@ -288,7 +291,7 @@ class Socket:
     def settimeout(self, seconds: float | None) -> None:
         if seconds is not None and seconds < 0:
             raise ValueError("Timeout value out of range")
-        self.__open()
+        self.__open().is_nonblocking = seconds is not None
         self._dsim_timeout = None if seconds is None else float(seconds)
 
     def gettimeout(self) -> float | None:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import errno
 import io
+import os
 import sys
 from typing import Any
 
@@ -11,7 +13,11 @@ from .patching import after_import, replace
 
 UNFINISHED_MAX = 1 << 14
 
-typed = bytearray()
+
+class Keyboard:
+    def __init__(self) -> None:
+        self.typed = bytearray()
+        self.is_nonblocking = False
 
 
 class Lines:
@@ -33,12 +39,15 @@ class Lines:
         self.write("\n")
 
 
+keyboard = Keyboard()
 screen = Lines("")
 
 
 def read(size: int) -> bytes:
     screen.end_line()  # the prompt
-    scheduler.wait(lambda: typed)
+    typed = keyboard.typed
+    if not scheduler.wait(lambda: typed, 0 if keyboard.is_nonblocking else None):
+        raise OSError(errno.EAGAIN, os.strerror(errno.EAGAIN))
     line = bytes(typed[: min(size, typed.index(b"\n") + 1)])
     del typed[: len(line)]
     return line
@@ -67,10 +76,16 @@ class Device(io.RawIOBase):
     def writable(self) -> bool:
         return self._descriptor != 0
 
-    def readinto(self, buffer: Any) -> int:
-        data = read(len(buffer))
+    def readinto(self, buffer: Any) -> int | None:
+        try:
+            data = read(len(buffer))
+        except BlockingIOError:
+            return None
         buffer[: len(data)] = data
         return len(data)
+
+    def read1(self, size: int = -1) -> bytes:
+        return self.read(size if size >= 0 else io.DEFAULT_BUFFER_SIZE) or b""
 
     def write(self, data: Any) -> int:
         return write(bytes(data))
@@ -82,10 +97,12 @@ def text_stream(descriptor: int) -> io.TextIOWrapper[Any]:
 
 
 def on_typed(line: str) -> None:
-    typed.extend(bytes.fromhex(line) + b"\n")
+    keyboard.typed.extend(bytes.fromhex(line) + b"\n")
 
 
 def start() -> None:
     for descriptor, name in enumerate(("stdin", "stdout", "stderr")):
         replace(sys, **dict.fromkeys((name, f"__{name}__"), text_stream(descriptor)))
+    replace(os, get_terminal_size=lambda _descriptor=1: os.terminal_size((80, 24)))
+    replace(os, getlogin=lambda: os.environ.get("USER", "user"))
     after_import("getpass", lambda module: replace(module, getpass=lambda prompt="Password: ": input(prompt)))
