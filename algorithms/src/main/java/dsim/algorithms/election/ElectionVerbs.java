@@ -1,7 +1,7 @@
 package dsim.algorithms.election;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.trace.Payload;
@@ -12,7 +12,7 @@ import java.util.Optional;
 final class ElectionVerbs {
 
     /** A node is here once for each election message that it has not answered. */
-    private final Multiset<Address> unanswered = LinkedHashMultiset.create();
+    private final Multiset<Address> unanswered = HashMultiset.create();
 
     /** The kind of the message that an event sends; empty if it is no part of an election. */
     Optional<String> kindOf(TraceEvent send, Payload message) {
