@@ -115,6 +115,7 @@ public final class Gcd implements AlgorithmProvider {
                 .summary("leader election by Bully among members of a GCD's group (lab 2 of CPSC 5520)")
                 .assumes(
                         "answers arrive within answer-within, and all members have the same order; otherwise two may lead")
+                .assumes("the GCD does not restart while members join: it forgets the earlier ones")
                 .example("nodes: {gcd: {run: gcd}, p: {run: gcd-bully, count: 7}}")
                 .with(ElectionDescription.of(GcdBullyConfig::handoverWithin, GroupMessage.COUNTED, GroupMessage.OTHERS))
                 .transport(config -> GroupTransport.peer(config.format()))

@@ -58,6 +58,7 @@ public final class Gossip implements AlgorithmProvider {
                 .summary("a peer of the gossip network: joins, spreads messages, detects dead neighbours")
                 .assumes("reports to the seeds arrive: they are not repeated")
                 .assumes("live neighbours can reach each other: one that does not answer in time is declared dead")
+                .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-seed, count: 3}, p: {run: gossip-peer, count: 7}}")
                 .transport(config -> transport(config.transport()))
                 .action("say", "makes a peer originate one more message", new GossipMessage.Say())

@@ -58,6 +58,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .summary("leader election: one lap collects the live nodes, a second announces the highest (textbooks)")
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
+                .assumes("without probes, no live node is skipped: a skipped leader goes on leading")
                 .assumes("the network is not partitioned: each side elects a leader")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))

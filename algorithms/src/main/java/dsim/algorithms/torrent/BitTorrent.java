@@ -88,6 +88,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         + " p: {run: torrent-peer, count: 10}}")
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), config.seed()))
+                .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
                 .with(peer -> measured(peer, "peers", Distribution::ofSwarm))
                 .metric(DOWNLOADS.metric(
                         "swarm.downloading",
@@ -113,6 +114,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .example("nodes: {server: {run: file-transfer}, client: {run: file-transfer, count: 10}}")
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
+                .assumes("the server does not crash: clients do not connect again")
                 .with(transfer -> measured(transfer, "clients", Distribution::ofServer))
                 .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))
                 .build();

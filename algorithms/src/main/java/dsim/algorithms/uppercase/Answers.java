@@ -1,29 +1,36 @@
 package dsim.algorithms.uppercase;
 
+import dsim.actor.Address;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.check.Condition;
 import dsim.trace.TraceEvent;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Every client that asked has an answer: {@code answered}. */
 final class Answers implements Condition {
 
-    private int asked;
-    private int answered;
+    private final Set<Address> asked = new HashSet<>();
+    private final Set<Address> answered = new HashSet<>();
 
     @Override
     public void on(TraceEvent event) {
-        asked += event.subject() instanceof Asked ? 1 : 0;
-        answered += event.subject() instanceof Answered ? 1 : 0;
+        if (event.subject() instanceof Asked) {
+            asked.add(event.node());
+            answered.remove(event.node()); // a restarted client asks again
+        } else if (event.subject() instanceof Answered) {
+            answered.add(event.node());
+        }
     }
 
     @Override
     public boolean holds() {
-        return asked > 0 && answered == asked;
+        return !asked.isEmpty() && answered.size() == asked.size();
     }
 
     @Override
     public String explanation() {
-        return answered + " of " + asked + " clients have an answer";
+        return answered.size() + " of " + asked.size() + " clients have an answer";
     }
 }

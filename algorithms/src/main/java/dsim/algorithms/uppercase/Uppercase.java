@@ -80,6 +80,8 @@ public final class Uppercase implements AlgorithmProvider {
                 .example("nodes: {server: {run: uppercase-server}, client: {run: uppercase-client}}")
                 .transport(config -> config.transport().transport())
                 .client()
+                .assumes("the server is up and no datagram is lost: a client asks once")
+                .revision(2, "a restarted client counts once", "answered")
                 .requests(TextRequests::new)
                 .check("answered", "every client has an answer", run -> new Answers())
                 .narrator(SENTENCES)

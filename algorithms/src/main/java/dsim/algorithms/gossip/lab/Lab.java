@@ -48,6 +48,7 @@ public final class Lab {
                 .summary("a peer of the gossip assignment, for networks of published programs")
                 .revision(2, JSON_CORRECTION)
                 .revision(3, "a neighbour that answers before the next request is alive")
+                .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))

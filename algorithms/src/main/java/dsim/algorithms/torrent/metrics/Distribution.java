@@ -6,6 +6,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.torrent.protocol.Torrent;
 import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
+import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.server.FileTransfer;
 import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.check.Condition;
@@ -137,7 +138,8 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
         int nodes = waiting.size();
         return Condition.of(
                 event -> {
-                    if (event.subject() instanceof Completed) {
+                    if (event.subject() instanceof Completed
+                            || (event.subject() instanceof Joined joined && joined.missing() == 0)) {
                         waiting.remove(event.node());
                     }
                 },
