@@ -88,7 +88,7 @@ final class ExploreCommand implements Callable<Integer> {
     private ReportOptions files = new ReportOptions();
 
     @Mixin
-    private FailureFiles failures = new FailureFiles();
+    private FailureFiles failures = new FailureFiles(Shrinker.Goal.CAUSED_BY_FAULTS);
 
     ExploreCommand(Console console) {
         this.console = console;

@@ -62,7 +62,7 @@ final class HuntCommand implements Callable<Integer> {
     private ManyRunsOptions options = new ManyRunsOptions();
 
     @Mixin
-    private FailureFiles failures = new FailureFiles();
+    private FailureFiles failures = new FailureFiles(Shrinker.Goal.SMALLEST);
 
     HuntCommand(Console console) {
         this.console = console;

@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.Scenario;
@@ -74,19 +75,30 @@ public final class Shrinker {
         }
     }
 
+    /** Which smaller scenarios count, of those that fail alike. */
+    public enum Goal {
+        /** All. */
+        SMALLEST,
+        /** If the failure needs faults, those that need some too. Others may fail just because a node is missing. */
+        CAUSED_BY_FAULTS
+    }
+
     private final BooleanSupplier isOver;
     private final TraceSink events;
     private final Consumer<String> progress;
     private final Failure wanted;
+    private final boolean needsFaults;
     private Failing best;
     private int runs;
 
-    private Shrinker(Failing first, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
+    private Shrinker(Failing first, Goal goal, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
         this.wanted = first.failure();
         this.best = first;
         this.events = events;
         this.isOver = isOver;
         this.progress = progress;
+        this.needsFaults = goal == Goal.CAUSED_BY_FAULTS
+                && !failsWithoutFaults(first.result().scenario());
     }
 
     /**
@@ -117,8 +129,9 @@ public final class Shrinker {
      * @param isOver whether to return what there is
      * @param progress receives the size of the scenario now and then
      */
-    public static Failing shrink(Failing first, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
-        Shrinker shrinker = new Shrinker(first, events, isOver, progress);
+    public static Failing shrink(
+            Failing first, Goal goal, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
+        Shrinker shrinker = new Shrinker(first, goal, events, isOver, progress);
         shrinker.shrink();
         return shrinker.best;
     }
@@ -149,13 +162,19 @@ public final class Shrinker {
         }
         runs++;
         RunResult result = ScenarioRun.of(scenario.get(), events);
-        Optional<Failure> same = wanted.in(result);
+        Optional<Failure> same =
+                wanted.in(result).filter(failure -> !needsFaults || !failsWithoutFaults(scenario.get()));
         same.ifPresent(failure -> best = new Failing(candidate, result, failure));
         progress.accept(Numbers.counted(best.nodes().size(), "node") + ", "
                 + Numbers.counted(best.draft().list(FAULTS).size(), "fault") + ", "
                 + Numbers.counted(best.draft().list(WORKLOAD).size(), "action") + " after "
                 + Numbers.counted(runs, "run"));
         return same.isPresent();
+    }
+
+    private boolean failsWithoutFaults(Scenario scenario) {
+        return wanted.in(ScenarioRun.evaluate(scenario.withFaults(FaultSchedule.none()), events))
+                .isPresent();
     }
 
     /** The other checks have no effect on the run. */

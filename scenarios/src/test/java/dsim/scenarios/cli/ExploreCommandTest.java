@@ -2,20 +2,26 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.base.Splitter;
 import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ExploreCommandTest {
 
+    private static final Path SHIPPED = Path.of("docs", "explore").toAbsolutePath();
     private static final String BULLY = """
             stop: {at: 25s}
             network: {latency: 5ms..20ms}
@@ -59,6 +65,42 @@ class ExploreCommandTest {
     @Tag("proof")
     void findsTheAnnouncementsThatCrossInBully() {
         dsim("explore b.yaml --bound 3").assertSays(1, "with 3 deviations", "{delay: {message: p2->p1 Coordinator#1");
+    }
+
+    @Test
+    void keepsANodeWithoutWhichTheCheckWouldFailAnyway() {
+        exploreShipped("torrent", "--faults stop --set chaos.nodes=seed").assertSays(1, "crash: seed}");
+        dsim("run explore-torrent-passes.yaml").assertSays(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uppercase, client", "torrent, peer"})
+    void findsThatARestartedClientGetsItsResult(String name, String group) {
+        exploreShipped(name, "--bound 1 --faults crash --set chaos.nodes=" + group)
+                .assertSays(0, "PASS");
+    }
+
+    /** The rows of the manual's table: scenario, options, runs. */
+    static Stream<Arguments> documented() throws IOException {
+        return Pattern.compile("(?m)^\\| `(\\S+)` \\|[^|]*\\|([^|]*)\\| ([\\d,]+) \\|$")
+                .matcher(Files.readString(SHIPPED.resolveSibling("explore.md")))
+                .results()
+                .map(row ->
+                        Arguments.of(row.group(1), row.group(2).replace("`", "").strip(), row.group(3)));
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("documented")
+    void completesBoundTwoForEachShippedAlgorithm(String name, String options, String runs) {
+        exploreShipped(name, options).assertSays(0, "no failure in " + runs + " runs; bound 2 is complete");
+    }
+
+    private Shell.Said exploreShipped(String name, String options) {
+        return shell.run(Stream.concat(
+                        Stream.of("explore", SHIPPED.resolve(name + ".yaml").toString()),
+                        Splitter.on(' ').omitEmptyStrings().splitToStream(options))
+                .toArray(String[]::new));
     }
 
     @Test

@@ -59,6 +59,7 @@ class KnownBugsTest {
 
         Failing smallest = Shrinker.shrink(
                 Shrinker.explicit(buggy.draft().orElseThrow(), Seed.of(seed), "hunt"),
+                Shrinker.Goal.SMALLEST,
                 event -> {},
                 () -> false,
                 size -> {});

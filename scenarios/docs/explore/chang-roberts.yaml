@@ -1,0 +1,5 @@
+stop: {at: 5s}
+network: {latency: 5ms..20ms}
+chaos: {kinds: [crash, pause, loss], for: 100ms..1s, to: 2s}
+nodes: {p: {run: chang-roberts, count: 3}}
+expect: [{always: lower-never-leads}, {finally: leader-agreed}]

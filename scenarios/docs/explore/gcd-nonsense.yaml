@@ -1,0 +1,8 @@
+stop: {at: 12s}
+network: {latency: 5ms..20ms}
+chaos: {kinds: [crash, pause, loss], for: 100ms..500ms, to: 500ms}
+nodes:
+  g: {run: gcd}
+  x: {run: gcd-nonsense, identity: [{days: 365, su-id: 9999999}], params: {gcd: g}}
+  p: {run: gcd-bully, params: {gcd: g}}
+expect: [{finally: leader-agreed}]

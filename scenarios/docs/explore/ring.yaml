@@ -1,0 +1,5 @@
+stop: {at: 20s}
+network: {latency: 5ms..20ms}
+chaos: {kinds: [crash, pause, loss], for: 100ms..2s, to: 2s}
+nodes: {p: {run: ring, count: 3}}
+expect: [{always: lower-never-leads}, {finally: leader-agreed}]

@@ -1,0 +1,8 @@
+stop: {at: 40s}
+network: {latency: 5ms..20ms}
+chaos: {kinds: [crash, pause, loss], for: 100ms..500ms, to: 500ms}
+nodes:
+  tracker: {run: torrent-tracker}
+  seed: {run: torrent-peer, params: {seed: true, size: 32KiB, piece: 16KiB}}
+  peer: {run: torrent-peer, params: {size: 32KiB, piece: 16KiB}}
+expect: [{finally: peers-complete}]

@@ -1,0 +1,5 @@
+stop: {at: 30s}
+network: {latency: 5ms..20ms}
+chaos: {kinds: [crash, pause, loss], for: 100ms..1s, to: 1s}
+nodes: {server: {run: uppercase-server}, client: {run: uppercase-client, count: 2}}
+expect: [{finally: answered}]
