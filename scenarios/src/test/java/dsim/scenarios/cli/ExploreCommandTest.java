@@ -62,6 +62,15 @@ class ExploreCommandTest {
     }
 
     @Test
+    void placesTheCrashThatBreaksTheRing() {
+        dsim("explore ring-bug-no-skip --faults stop --set faults= --set chaos.nodes=p1")
+                .assertSays(1, "crash: p1}");
+
+        dsim("run explore-ring-bug-no-skip.yaml --set nodes.p.params.bug=none --set nodes.late.params.bug=none")
+                .assertSays(0);
+    }
+
+    @Test
     @Tag("proof")
     void findsTheAnnouncementsThatCrossInBully() {
         dsim("explore b.yaml --bound 3").assertSays(1, "with 3 deviations", "{delay: {message: p2->p1 Coordinator#1");
