@@ -491,6 +491,8 @@
                 <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
                 <!-- Ends a test when JUnit interrupts its thread. -->
                 <exclude>dsim/junit/**</exclude>
+                <!-- Quotes a printed command for the user's shell. -->
+                <exclude>dsim/document/Command.class</exclude>
                 <!-- A step of the build. -->
                 <exclude>dsim/scenarios/browser/compiler/**</exclude>
               </excludes>

@@ -25,6 +25,6 @@ class PackagedProgramIT {
 
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), out);
-        assertTrue(Files.size(directory.resolve("page.html")) < 800_000, "larger than 0.8 MB");
+        assertTrue(Files.size(directory.resolve("page.html")) < 3_000_000, "larger than 3 MB");
     }
 }

@@ -66,8 +66,14 @@ class PythonOracleIT {
     }
 
     private static List<Object> onLinux(String program, Path directory) throws Exception {
+        // A build in the background ignores SIGINT, and Python would inherit that.
         Process process = new ProcessBuilder(
-                        System.getenv().getOrDefault("DSIM_PYTHON", "python3"), "-X", "utf8", program)
+                        "env",
+                        "--default-signal=INT",
+                        System.getenv().getOrDefault("DSIM_PYTHON", "python3"),
+                        "-X",
+                        "utf8",
+                        program)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -65,9 +65,9 @@ class RunReportTest {
     void describesEachFault() {
         assertEquals(
                 "[{\"fault\": \"crash p3\",\"armedAt\": 1000000000,\"firedAt\": 1000000000,\"affected\": 1,"
-                        + "\"effect\": \"crashed p3\"},"
+                        + "\"effect\": \"crashed p3\",\"touched\": 1},"
                         + "{\"fault\": \"cut {from: p1, to: p2}\",\"armedAt\": 7000000000,\"firedAt\": null,\"affected\": 0,"
-                        + "\"effect\": \"cut nothing\"}]",
+                        + "\"effect\": \"cut nothing\",\"touched\": 0}]",
                 JsonPrinter.line(Objects.requireNonNull(json.get("faults"))));
     }
 
