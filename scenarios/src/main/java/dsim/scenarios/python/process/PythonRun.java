@@ -1,6 +1,7 @@
 package dsim.scenarios.python.process;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.random.Seed;
@@ -93,7 +94,7 @@ public final class PythonRun implements AutoCloseable {
         if (read.isEmpty()) {
             return ImmutableList.of();
         }
-        Set<Path> hashed = Set.copyOf(ProgramVersion.filesOf(scenario).values());
+        Set<Path> hashed = ImmutableSet.copyOf(ProgramVersion.filesOf(scenario).values());
         return ImmutableList.copyOf(Sets.difference(read, hashed));
     }
 
