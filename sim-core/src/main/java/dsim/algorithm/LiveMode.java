@@ -10,6 +10,7 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
@@ -151,6 +152,14 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.isIpv4Only;
     }
 
+    public boolean isAnnouncingAddress() {
+        return parts.isAnnouncingAddress;
+    }
+
+    public boolean isSharingHost(C config) {
+        return parts.isSharingHost.test(config);
+    }
+
     public Optional<Function<C, byte[]>> sampleRequest() {
         return parts.sampleRequest;
     }
@@ -192,6 +201,8 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
                 ImmutableMap.builder();
         private boolean isIpv4Only;
+        private boolean isAnnouncingAddress;
+        private Predicate<C> isSharingHost = config -> false;
         private Class<O> options;
         private BiFunction<O, ZonedDateTime, String> scenario;
         private ToIntFunction<C> port = config -> 0;
@@ -267,6 +278,21 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         /** Refuses IPv6, for protocols that have four bytes for an address. */
         public Builder<C, M, O> ipv4Only() {
             isIpv4Only = true;
+            return this;
+        }
+
+        /**
+         * For nodes that tell others where they listen. Nobody can connect to {@code 0.0.0.0}, so it stands for the interface towards
+         * the remote endpoint.
+         */
+        public Builder<C, M, O> announcingAddress() {
+            isAnnouncingAddress = true;
+            return this;
+        }
+
+        /** When the further groups of the scenario listen at the IP address of the main one, and not on loopback. */
+        public Builder<C, M, O> sharingHost(Predicate<C> when) {
+            isSharingHost = when;
             return this;
         }
 

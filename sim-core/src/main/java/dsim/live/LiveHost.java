@@ -78,7 +78,10 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
             throws EndpointException {
         boolean isStream = transport.kind() == Transport.Kind.STREAM;
         Channel channel = isStream ? sockets.bindStream(listen) : sockets.bindDatagram(listen);
-        Address address = Resolver.address((InetSocketAddress) channel.localAddress());
+        InetSocketAddress bound = (InetSocketAddress) channel.localAddress();
+        Address address = bound.getAddress().isAnyLocalAddress() // a socket of both families reports 0.0.0.0 as ::
+                ? Address.of(listen.host(), bound.getPort())
+                : Resolver.address(bound);
         if (nodes.values().stream().anyMatch(node -> node.address.equals(address))) {
             return listenElsewhere(name, listen, transport, deadlines, channel);
         }

@@ -69,7 +69,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         COUNT,
                         "quotes that took effect, and how many were dropped, by reason",
                         QuoteCount::new)
-                .narrator(ArbitrageNarration.SENTENCES)
+                .narrator(ArbitrageNarration::new)
                 .details(ArbitrageNarration::steps)
                 .live(
                         "arbitrage",
@@ -79,6 +79,7 @@ public final class Arbitrage implements AlgorithmProvider {
                                 expect: [{always: loops-pay}]
                                 """)
                                 .ipv4Only()
+                                .announcingAddress()
                                 .observer(LiveDetector::new)
                                 .offline(QuoteFile::read))
                 .build());

@@ -1,31 +1,40 @@
 package dsim.algorithms.arbitrage;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
 import dsim.algorithm.Sentences;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
+import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Describes the work of a detector in sentences without a full stop. The steps of a cycle follow, one per line, with enough
  * digits to verify the factor.
  */
-final class ArbitrageNarration {
+final class ArbitrageNarration implements Function<TraceEvent, Optional<String>> {
 
     private static final int DECIMALS = 12;
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final double NANOS = 1e9;
 
-    static final Sentences SENTENCES = new Sentences()
+    /** Single datagrams are old on purpose; this many in a row mean that the clocks differ. */
+    private static final int EXPIRED_IN_A_ROW = 4;
+
+    private static final Sentences SENTENCES = new Sentences()
             .on(SubscriptionSent.class, (node, sent) -> switch (sent.why()) {
                 case FIRST -> node + " subscribes to " + sent.feed();
                 case RENEWAL -> node + " renews its subscription to " + sent.feed();
@@ -46,7 +55,21 @@ final class ArbitrageNarration {
                     FeedResumed.class,
                     (node, resumed) -> node + " receives quotes again after " + seconds(resumed.after()));
 
-    private ArbitrageNarration() {}
+    private final Map<Address, Integer> expiredInARow = new HashMap<>();
+
+    @Override
+    public Optional<String> apply(TraceEvent event) {
+        if (event.subject() instanceof QuotesReceived received) {
+            if (received.inForce() > 0) {
+                expiredInARow.remove(event.node());
+            } else if (received.stale() > 0 && expiredInARow.merge(event.node(), 1, Integer::sum) == EXPIRED_IN_A_ROW) {
+                return Optional.of(
+                        event.node().host()
+                                + " receives only expired quotes: its clock may be ahead of the feed's (see the parameter clock)");
+            }
+        }
+        return SENTENCES.apply(event);
+    }
 
     /** The route and profit of a cycle: {@code USD → EUR → CAD → USD, factor 1.007144970000 (+0.7145 %)}. */
     private static String headline(Cycle cycle) {

@@ -149,11 +149,22 @@ final class LiveDetector implements LiveObserver {
                         "Detection",
                         Facts.fact("opportunities", opportunities.size()),
                         new Facts.Fact("isLimited", "", new Value.Check(isLimited)),
+                        warning(),
                         reaction("reactionMean", "mean reaction time", reactionNanos.getAverage()),
                         reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
                 found.build(),
                 steps.build(),
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
+    }
+
+    private Facts.Fact warning() {
+        return quotes.areAllStale()
+                ? new Facts.Fact(
+                        "warning",
+                        "warning",
+                        "every quote had expired when it arrived, so nothing was searched. If the clocks of the feed and"
+                                + " of this machine differ, use --clock feed")
+                : new Facts.Fact("warning", "", Value.NONE);
     }
 
     /** The time from the arrival of a datagram to the report. */

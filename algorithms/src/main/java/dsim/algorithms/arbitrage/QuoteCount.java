@@ -32,6 +32,11 @@ final class QuoteCount implements Metric {
         }
     }
 
+    /** Whether quotes have arrived, but none in time. */
+    boolean areAllStale() {
+        return stale > 0 && inForce == 0;
+    }
+
     @Override
     public Measurement measurement() {
         return Measurement.of(

@@ -55,6 +55,7 @@ public final class Gcd implements AlgorithmProvider {
                                 .sampleRequest(config ->
                                         sample(config.format(), config.format().join()))
                                 .flag("any-host", "hosts=any", "accepts members on other hosts")
+                                .sharingHost(config -> config.hosts() == GcdServer.Config.Hosts.ANY)
                                 .options(LiveServer.class)
                                 .scenario(LiveServer::scenario))
                 .build();
@@ -128,6 +129,7 @@ public final class Gcd implements AlgorithmProvider {
                         "Joins a group at its Group Coordinator Daemon and takes part in elections (lab 2)",
                         mode -> mode.options(LiveBully.Options.class)
                                 .scenario(LiveBully.Options::scenario)
+                                .announcingAddress()
                                 .observer(request ->
                                         new LiveBully(request.options().gcd())))
                 .build();

@@ -60,11 +60,21 @@ final class LiveClient implements LiveObserver {
     }
 
     static String refusal(Address gcd, GcdRefused refused) {
-        return "the GCD at " + gcd + " answers '" + refused.answer() + "'"
-                + (refused.answer().startsWith("Unexpected message")
-                                || refused.answer().contains("invalid answer")
-                        ? "; try another --dialect"
-                        : "");
+        return "the GCD at " + gcd + " answers '" + refused.answer() + "'" + hint(gcd, refused.answer());
+    }
+
+    /** What helps, by the words of the published daemons. */
+    private static String hint(Address gcd, String answer) {
+        if (answer.equals("Malformed message")) {
+            return "; a GCD of lab 2 does so: use 'live bully --gcd " + gcd + "'";
+        } else if (answer.startsWith("Unexpected message: (")) {
+            return "; a GCD of lab 1 does so: use 'live gcd " + gcd + "'";
+        } else if (answer.startsWith("Unexpected message") || answer.contains("invalid answer")) {
+            return "; try another --dialect (f22 sends JOIN, f24 BEGIN, f25 HOWDY), or --join-verb WORD";
+        } else if (answer.startsWith("Only local")) {
+            return "; run this on its machine, with --gcd 127.0.0.1:" + gcd.port();
+        }
+        return "";
     }
 
     @Override

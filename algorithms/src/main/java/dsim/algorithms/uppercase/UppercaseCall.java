@@ -19,6 +19,7 @@ final class UppercaseCall implements LiveObserver {
     private Optional<String> answer = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private int missing;
+    private boolean isAnswered;
 
     UppercaseCall(ClientConfig config) {
         this.config = config;
@@ -26,10 +27,13 @@ final class UppercaseCall implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof Cut cut) {
+        if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Text part) {
+            answer = Optional.of(answer.orElse("") + part.text()); // the time may be over before the server closes
+        } else if (event.subject() instanceof Cut cut) {
             missing = cut.bytes();
         } else if (event.subject() instanceof Answered answered) {
             answer = Optional.of(answered.text());
+            isAnswered = true;
         } else if (event.subject() instanceof Failed failed) {
             failure = Optional.of("no answer from " + config.server() + ": " + failed.reason());
         }
@@ -37,12 +41,14 @@ final class UppercaseCall implements LiveObserver {
 
     @Override
     public boolean isDone() {
-        return answer.isPresent() || failure.isPresent();
+        return isAnswered || failure.isPresent();
     }
 
     @Override
     public Optional<String> failure() {
-        return isDone() ? failure : Optional.of("no answer from " + config.server() + " before the time was over");
+        return isDone() || answer.isPresent()
+                ? failure
+                : Optional.of("no answer from " + config.server() + " before the time was over");
     }
 
     @Override

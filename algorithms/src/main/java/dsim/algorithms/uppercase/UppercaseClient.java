@@ -19,6 +19,9 @@ public final class UppercaseClient implements Actor<Text, UppercaseClient.Timer>
         ANSWER_TIMEOUT
     }
 
+    /** A server that sends more characters is not waited for. */
+    private static final int ANSWER_MAX = 1 << 16;
+
     private final ClientConfig config;
     private final Context<Text, Timer> context;
     private String answer = "";
@@ -39,7 +42,7 @@ public final class UppercaseClient implements Actor<Text, UppercaseClient.Timer>
     @Override
     public void onMessage(Address server, Text message) {
         answer += message.text();
-        if (config.transport() == Protocol.UDP) {
+        if (config.transport() == Protocol.UDP || answer.length() > ANSWER_MAX) {
             finish("");
         }
     }

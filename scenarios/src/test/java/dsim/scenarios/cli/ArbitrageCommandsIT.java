@@ -158,6 +158,25 @@ class ArbitrageCommandsIT {
     }
 
     @Test
+    void warnIfEveryQuoteHasExpired() throws Exception {
+        try (DatagramSocket feed = socket()) {
+            CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() ->
+                    Shell.in(directory).run("live", "arbitrage", "127.0.0.1:" + feed.getLocalPort(), "--for", "3s"));
+            int port = ByteBuffer.wrap(received(feed)).getShort(4) & 0xffff;
+            byte[] late = CAPTURED.clone();
+            for (int at = 0; at < late.length; at += 32) {
+                ByteBuffer.wrap(late).putLong(at, 1_136_160_000_000_000L); // 2006
+            }
+
+            for (int i = 0; i < 4; i++) {
+                feed.send(new DatagramPacket(late, late.length, InetAddress.getLoopbackAddress(), port));
+            }
+
+            said.get().assertSays(ExitCode.OK, "detector receives only expired quotes", "use --clock feed");
+        }
+    }
+
+    @Test
     void reportThatNoQuotesArrive() throws Exception {
         try (DatagramSocket mute = socket()) {
             Shell.Said said = Shell.in(directory)

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names with several addresses, and IPv6. */
 class HostNamesIT {
@@ -43,6 +45,36 @@ class HostNamesIT {
                     client.prints("the block is valid");
                 }
             }
+        }
+    }
+
+    @Test
+    void standForAnIpAddressWhereMessagesNameTheirSender() throws IOException {
+        try (Program first = Program.dsim(directory, "live", "chord", "--listen", "localhost:0")) {
+            Shell.in(directory)
+                    .run("live", "chord-get", "localhost:" + first.port(), "key")
+                    .assertSays(ExitCode.FAILED, "key");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "arbitrage SERVER",
+                "bully --gcd SERVER",
+                "chord-get SERVER key",
+                "cristian SERVER",
+                "gcd SERVER",
+                "uppercase SERVER text"
+            })
+    void areUnreachableIfUnknown(String command) throws IOException, InterruptedException {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
+        String line = "live " + command.replace("SERVER", "unknown.test:1") + " --for 100ms";
+
+        try (Program client = Program.withHosts(hosts, line.split(" ", -1))) {
+            client.prints("no route to unknown.test:1: unknown host");
+            client.prints("UNREACHABLE");
+            assertEquals(ExitCode.UNREACHABLE, client.exitCode());
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients whose time is over before they have a result, and programs that do not understand each other. */
@@ -70,18 +71,57 @@ class WithoutResultIT {
             })
     void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws IOException {
         try (ServerSocket server = server()) {
-            new Thread(() -> {
-                        try (Socket client = server.accept()) {
-                            client.getOutputStream().write("1797521549.342".getBytes(StandardCharsets.US_ASCII));
-                            client.getInputStream().readAllBytes();
-                        } catch (IOException e) {
-                            // the client resets the connection
-                        }
-                    })
-                    .start();
+            answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
 
             live(command, server, "1s").assertSays(ExitCode.UNREACHABLE, "try another --dialect");
         }
+    }
+
+    private static void answerOnce(ServerSocket server, byte[] answer) {
+        new Thread(() -> {
+                    try (Socket client = server.accept()) {
+                        client.getOutputStream().write(answer);
+                        client.getInputStream().readAllBytes();
+                    } catch (IOException e) {
+                        // the client resets the connection
+                    }
+                })
+                .start();
+    }
+
+    /** The answers are those of the published daemons. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            gcd SERVER         | Malformed message                          | use 'live bully --gcd 127.0.0.1:
+            bully --gcd SERVER | Unexpected message: ('JOIN', ((1, 2), ())) | use 'live gcd 127.0.0.1:
+            bully --gcd SERVER | Unexpected message: JOIN                   | f25 HOWDY), or --join-verb WORD
+            bully --gcd SERVER | Only local group members currently allowed | on its machine, with --gcd 127.0.0.1:
+            """)
+    void sayWhatHelpsIfAGcdRefuses(String command, String answer, String hint) throws IOException {
+        try (ServerSocket gcd = server()) {
+            answerOnce(gcd, ("V" + answer + "\n.").getBytes(StandardCharsets.US_ASCII)); // a pickle of protocol 0
+
+            live(command, gcd, "30s").assertSays(ExitCode.UNREACHABLE, hint);
+        }
+    }
+
+    @Test
+    void areNotThoseWhoseServerAnswersAndKeepsTheConnection() throws IOException {
+        try (ServerSocket server = server()) {
+            answerOnce(server, "TEXT".getBytes(StandardCharsets.US_ASCII));
+
+            live("uppercase SERVER text --transport tcp --answer-within 1min", server, "3s")
+                    .assertSays(ExitCode.OK, "answer TEXT");
+        }
+    }
+
+    @Test
+    void sayThatTheTrackerIsDown() throws IOException {
+        ServerSocket gone = server();
+        gone.close();
+
+        live("torrent-fetch x.torrent --out copy", gone, "3s")
+                .assertSays(ExitCode.UNREACHABLE, "has not answered: connection refused");
     }
 
     @Test

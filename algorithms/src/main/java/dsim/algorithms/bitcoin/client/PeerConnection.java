@@ -213,7 +213,7 @@ final class PeerConnection {
                         Failure.DISCONNECTED,
                         ended(why)
                                 + (theirs.isEmpty()
-                                        ? " before its version message, as nodes of another network and full nodes do"
+                                        ? " before its version message, as nodes of another network or without a free slot do"
                                         : " after its version message")
                                 + rejected());
         }

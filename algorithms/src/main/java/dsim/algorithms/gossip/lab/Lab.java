@@ -60,6 +60,7 @@ public final class Lab {
                         "runs peers of the gossip assignment",
                         mode -> mode.options(LivePeers.Options.class)
                                 .scenario(LivePeers.Options::scenario)
+                                .announcingAddress()
                                 .observer(request -> new LivePeers()))
                 .build();
     }

@@ -42,7 +42,7 @@ final class TransferNarration implements Function<TraceEvent, Optional<String>> 
             return Optional.of("the tracker " + peer
                     + (subject == DisconnectReason.MALFORMED
                             ? " sends an invalid answer"
-                            : " is unreachable: " + subject));
+                            : " is unreachable: " + ((DisconnectReason) subject).description()));
         } else if (subject instanceof Joined joined) {
             return Optional.of("has " + joined.pieces() + " of " + (joined.pieces() + joined.missing()) + " pieces");
         } else if (subject instanceof PieceCorrupt corrupt) {

@@ -50,6 +50,7 @@ final class TransferReport implements LiveObserver {
     private long dropped;
     private boolean hasLeft;
     private boolean hasMetAnybody;
+    private boolean hasMetPeer;
 
     /** The tracker that was asked last. */
     private TrackerUrl tracker;
@@ -80,6 +81,7 @@ final class TransferReport implements LiveObserver {
             case DELIVER -> {
                 received += bytes(subject);
                 hasMetAnybody |= subject instanceof Peers || subject instanceof PeerMessage;
+                hasMetPeer |= subject instanceof PeerMessage;
                 if (subject instanceof Peers) {
                     trackerProblem = Optional.empty();
                 } else if (subject instanceof AnnounceFailure failure) {
@@ -90,13 +92,20 @@ final class TransferReport implements LiveObserver {
             }
             case DROP -> dropped++;
             case DISCONNECT -> {
-                if (subject == DisconnectReason.MALFORMED
-                        && event.peer().host().equals(tracker.address().toString())) {
-                    trackerProblem = Optional.of("sends an invalid answer");
+                if (event.peer().host().equals(tracker.address().toString())) {
+                    onTrackerGone((DisconnectReason) subject);
                 }
             }
             case OBSERVATION -> observe(subject);
             default -> {}
+        }
+    }
+
+    private void onTrackerGone(DisconnectReason why) {
+        if (why == DisconnectReason.MALFORMED) {
+            trackerProblem = Optional.of("sends an invalid answer");
+        } else if (trackerProblem.equals(Optional.of(SILENT))) {
+            trackerProblem = Optional.of(SILENT + ": " + why.description());
         }
     }
 
@@ -167,7 +176,10 @@ final class TransferReport implements LiveObserver {
         return Optional.of(what
                 + trackerProblem
                         .map(why -> ". The tracker " + tracker + " " + why)
-                        .orElse("")
+                        .orElse(
+                                hasMetPeer
+                                        ? ""
+                                        : ". The tracker lists no peer that answers; one on another machine needs --listen")
                 + note.map(". "::concat).orElse(""));
     }
 

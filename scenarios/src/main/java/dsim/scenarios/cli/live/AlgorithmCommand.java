@@ -1,7 +1,7 @@
 package dsim.scenarios.cli.live;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
 import dsim.actor.Storage;
 import dsim.algorithm.Algorithm;
@@ -10,7 +10,6 @@ import dsim.algorithm.LiveMode.FileReport;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithm.MessageFile;
-import dsim.codec.RecordTransport;
 import dsim.document.Facts.Fact;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
@@ -60,7 +59,6 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
     private static final String PORT = "--port";
     private static final String SET = "--set";
     private static final String OFFLINE = "--offline";
-    private static final String DIALECT = "--dialect";
 
     private static final int FILE_MEBIBYTES = 256;
 
@@ -147,11 +145,25 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             }
         }
         long seed = live.seed(console);
+        return run(session, forTransport(given, seed), file, seed);
+    }
+
+    /** The values on the command line, with IP addresses for host names if the transport needs them. */
+    private ImmutableMap<String, Tree> forTransport(ImmutableMap<String, Tree> given, long seed) {
+        if (options.endpoints(given).stream().allMatch(peer -> InetAddresses.isInetAddress(peer.host()))) {
+            return given;
+        }
+        C config = config(read(usage(() -> scenario(given, options.further(given))), seed));
+        return ListenAddresses.needsIps(algorithm, config) ? options.withIps(given) : given;
+    }
+
+    private int run(LiveSession session, ImmutableMap<String, Tree> given, Optional<InputFile> file, long seed) {
+        O further = usage(() -> options.further(given));
         ModeScenario scenario = usage(() -> scenario(given, further));
         resolveNames(scenario, seed);
         ParseResult reading = read(scenario, seed);
         Group main = main(reading);
-        C config = algorithm.config().cast(main.program().config());
+        C config = config(reading);
         LiveObserver observer = mode.observer(new LiveRequest<>(config, further, console.clock()::read));
         if (file.isPresent()) {
             MessageFile<M> messages =
@@ -168,16 +180,13 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         if (spec.commandLine().getParseResult().hasMatchedOption(trace)) {
             session.trace();
         }
-        Optional.ofNullable(spec.findOption(DIALECT))
-                .ifPresent(option -> session.dialects(DIALECT + " " + option.paramLabel()));
-        return session.observer(observer).run(listening(plan, main, config, given), live.atMost());
+        options.withWords("dialect").ifPresent(session::dialects);
+        return session.observer(observer).run(listening(plan, reading, config, given), live.atMost());
     }
 
     private void resolveNames(ModeScenario scenario, long seed) {
         mode.addressLists().forEach((parameter, value) -> {
-            C config =
-                    algorithm.config().cast(main(read(scenario, seed)).program().config());
-            List<String> peers = value.apply(config).stream()
+            List<String> peers = value.apply(config(read(scenario, seed))).stream()
                     .flatMap(peer -> Endpoint.everyAddress(peer).stream())
                     .map(peer -> "'" + peer.toString().replace("'", "''") + "'")
                     .toList();
@@ -253,6 +262,10 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
                 .orElseThrow();
     }
 
+    private C config(ParseResult reading) {
+        return algorithm.config().cast(main(reading).program().config());
+    }
+
     private int fileReport(LiveSession session, FileReport<O> report, O further, InputFile file) {
         try (Interruption interruption = new Interruption(console);
                 Percent percent = new Percent(console, "percent", 100)) {
@@ -283,29 +296,12 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         }
     }
 
-    /** The main group listens at the given address: by default where the first remote endpoint can reach it. */
-    private LivePlan listening(LivePlan plan, Group main, C config, ImmutableMap<String, Tree> given) {
-        String listen = value(LISTEN).orElseGet(() -> Integer.toString(mode.port(config)));
-        Address first = Endpoint.toListen(
-                ModeOptions.label(spec.findOption(LISTEN), spec.commandLine().getParseResult()), listen);
-        ImmutableList<Address> endpoints = options.endpoints(given);
-        if (listen.indexOf(':') < 0) {
-            first = Address.of(
-                    endpoints.stream().findFirst().map(Endpoint::ownHostTowards).orElse(Endpoint.LOOPBACK),
-                    first.port());
-        }
-        if (mode.isIpv4Only() && first.host().indexOf(':') >= 0) {
-            throw new UsageException("the protocol of '" + mode.word() + "' has no room for IPv6 addresses: use IPv4");
-        }
-        if (algorithm.transport(config) instanceof RecordTransport) {
-            Endpoint.requireIp(first); // its messages name their sender, and answers go there
-            endpoints.forEach(Endpoint::requireIp);
-        }
-        LivePlan listening = plan;
-        for (Address node : main.addresses()) {
-            listening = listening.listening(node.host(), first);
-            first = Address.of(first.host(), 0);
-        }
-        return listening;
+    private LivePlan listening(LivePlan plan, ParseResult reading, C config, ImmutableMap<String, Tree> given) {
+        ListenAddresses<C> addresses =
+                new ListenAddresses<>(console, algorithm, mode, config, options.endpoints(given));
+        Address first = addresses.first(
+                ModeOptions.label(spec.findOption(LISTEN), spec.commandLine().getParseResult()),
+                value(LISTEN).orElseGet(() -> Integer.toString(mode.port(config))));
+        return addresses.plan(plan, reading.orThrow(), main(reading), first);
     }
 }

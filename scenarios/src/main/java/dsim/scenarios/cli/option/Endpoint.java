@@ -5,10 +5,12 @@ import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
 import dsim.scenarios.cli.console.UsageException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,16 +38,17 @@ public final class Endpoint {
         }
     }
 
-    /**
-     * Checks an address that nodes compare with the sender of a message.
-     *
-     * @throws UsageException if it is a host name, or has several addresses
-     */
-    public static void requireIp(Address address) {
-        if (!InetAddresses.isInetAddress(address.host())
-                || InetAddresses.forString(address.host()).isAnyLocalAddress()) {
-            throw new UsageException(address + ": use the IP address of one interface, such as " + LOOPBACK);
-        }
+    /** Whether an address is {@code 0.0.0.0} or {@code ::}. */
+    public static boolean isEveryInterface(Address address) {
+        return InetAddresses.isInetAddress(address.host())
+                && InetAddresses.forString(address.host()).isAnyLocalAddress();
+    }
+
+    /** An address with the first IP address of its host, or as it is given if the host is unknown. */
+    public static Address withIp(Address address) {
+        return InetAddresses.isInetAddress(address.host())
+                ? address
+                : ips(address).stream().findFirst().orElse(address);
     }
 
     /**
@@ -63,31 +66,37 @@ public final class Endpoint {
         }
     }
 
-    /**
-     * The local address from which packets to a peer are sent, and at which it can answer.
-     *
-     * @throws UsageException if there is no route to the peer
-     */
-    public static String ownHostTowards(Address peer) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(peer.host(), peer.port()));
-            return socket.getLocalAddress().getHostAddress();
-        } catch (IOException | RuntimeException e) {
-            throw new UsageException("no route to " + peer + ": " + e.getMessage());
+    /** The local address from which packets to a peer are sent, and at which it can answer; empty if there is no route. */
+    public static Optional<String> ownHostTowards(Address peer) {
+        for (Address ip : ips(peer)) {
+            try (DatagramSocket socket = new DatagramSocket()) {
+                socket.connect(new InetSocketAddress(ip.host(), ip.port()));
+                return Optional.of(InetAddresses.toAddrString(socket.getLocalAddress()));
+            } catch (IOException | UncheckedIOException e) {
+                // the next address may have a route
+            }
         }
+        return Optional.empty();
+    }
+
+    /** Why there is no {@link #ownHostTowards} a peer, as a sentence without a full stop. */
+    public static String noRoute(Address peer) {
+        return "no route to " + peer + (ips(peer).isEmpty() ? ": unknown host" : ": the network is unreachable");
     }
 
     /** The IP addresses of a name that has several; else the peer as it is given. */
     public static ImmutableList<Address> everyAddress(Address peer) {
+        ImmutableList<Address> ips = ips(peer);
+        return ips.size() > 1 ? ips : ImmutableList.of(peer);
+    }
+
+    private static ImmutableList<Address> ips(Address peer) {
         try {
-            InetAddress[] hosts = InetAddress.getAllByName(peer.host());
-            return hosts.length == 1
-                    ? ImmutableList.of(peer)
-                    : Stream.of(hosts)
-                            .map(host -> Address.of(InetAddresses.toAddrString(host), peer.port()))
-                            .collect(ImmutableList.toImmutableList());
+            return Stream.of(InetAddress.getAllByName(peer.host()))
+                    .map(host -> Address.of(InetAddresses.toAddrString(host), peer.port()))
+                    .collect(ImmutableList.toImmutableList());
         } catch (UnknownHostException e) {
-            return ImmutableList.of(peer); // the run reports it
+            return ImmutableList.of();
         }
     }
 }

@@ -82,7 +82,7 @@ final class SparkConnection {
         ImmutableList<Path> spark = spark(adapter.resolveSibling("jars"));
         Map<String, String> settings = settings();
         if (!masters.isEmpty()) {
-            settings.putIfAbsent("spark.driver.host", Endpoint.ownHostTowards(reach()));
+            Endpoint.ownHostTowards(reach()).ifPresent(host -> settings.putIfAbsent("spark.driver.host", host));
         }
         ImmutableList<Path> shipped =
                 ImmutableList.<Path>builder().addAll(own).add(adapter).build();

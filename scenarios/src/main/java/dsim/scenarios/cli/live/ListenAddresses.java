@@ -1,0 +1,88 @@
+package dsim.scenarios.cli.live;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.LiveMode;
+import dsim.codec.RecordTransport;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.Endpoint;
+import dsim.scenarios.live.LivePlan;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides where the nodes of a live mode listen.
+ *
+ * @param endpoints the remote endpoints on the command line
+ */
+record ListenAddresses<C extends Record>(
+        Console console,
+        Algorithm<C, ?, ?> algorithm,
+        LiveMode<C, ?, ?> mode,
+        C config,
+        ImmutableList<Address> endpoints) {
+
+    /** Whether the messages of an algorithm name their sender by its IP address, with which the nodes compare others. */
+    static <C extends Record> boolean needsIps(Algorithm<C, ?, ?> algorithm, C config) {
+        return algorithm.transport(config) instanceof RecordTransport;
+    }
+
+    /**
+     * The address of the first node: by default one at which the remote endpoints can reach it.
+     *
+     * @param option the name of the option, for error messages
+     * @param listen its value, {@code [HOST:]PORT}
+     * @throws UsageException if the protocol cannot use the address
+     */
+    Address first(String option, String listen) {
+        Address given = Endpoint.toListen(option, listen);
+        boolean isOpen = listen.indexOf(':') < 0 || mode.isAnnouncingAddress() && Endpoint.isEveryInterface(given);
+        Address first = isOpen ? Address.of(hostTowardsEndpoints(), given.port()) : Endpoint.withIp(given);
+        if (mode.isIpv4Only() && first.host().indexOf(':') >= 0) {
+            throw new UsageException("the protocol of '" + mode.word() + "' has no room for IPv6 addresses: use IPv4");
+        }
+        if (needsIps(algorithm, config)) {
+            requireOneInterface(first);
+            endpoints.forEach(ListenAddresses::requireOneInterface);
+        }
+        return first;
+    }
+
+    /** Without a route, the run takes place all the same, and reports that it has no result. */
+    private String hostTowardsEndpoints() {
+        for (Address endpoint : endpoints) {
+            Optional<String> host = Endpoint.ownHostTowards(endpoint);
+            if (host.isPresent()) {
+                return host.get();
+            }
+            console.report(Endpoint.noRoute(endpoint));
+        }
+        return Endpoint.LOOPBACK;
+    }
+
+    private static void requireOneInterface(Address address) {
+        if (Endpoint.isEveryInterface(address)) {
+            throw new UsageException(address + ": use the IP address of one interface, such as " + Endpoint.LOOPBACK);
+        }
+    }
+
+    /** A plan in which the first node of the main group listens at an address, and the others at free ports. */
+    LivePlan plan(LivePlan plan, Scenario scenario, Group main, Address first) {
+        boolean isShared = mode.isSharingHost(config) && scenario.groups().size() > 1;
+        if (isShared && Endpoint.isEveryInterface(first)) {
+            console.report("only " + main.addresses().get(0).host() + " listens at " + first.host()
+                    + ": for other machines to reach all nodes, give --listen the IP address of one interface");
+        }
+        LivePlan listening = plan;
+        for (Group group : isShared && !Endpoint.isEveryInterface(first) ? scenario.groups() : List.of(main)) {
+            for (Address node : group.addresses()) {
+                listening = listening.listening(node.host(), Address.of(first.host(), 0));
+            }
+        }
+        return listening.listening(main.addresses().get(0).host(), first);
+    }
+}

@@ -1,0 +1,58 @@
+package dsim.scenarios.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.study.WorkerPool;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+class ClusterExecutorTest {
+
+    private static final int PROCESSORS = 9;
+
+    /** One processor, and eight more once it has a task. Tasks end when all processors have one. */
+    private static final class Growing implements Cluster {
+        private final CountDownLatch idle = new CountDownLatch(PROCESSORS);
+
+        @Override
+        public int processors() {
+            return idle.getCount() == PROCESSORS ? 1 : PROCESSORS;
+        }
+
+        @Override
+        public byte[] execute(Task task) {
+            idle.countDown();
+            if (!Uninterruptibles.awaitUninterruptibly(idle, Duration.ofSeconds(60))) {
+                throw new AssertionError(idle.getCount() + " processors stay idle");
+            }
+            return task.call();
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void keepsAWorkerBusyThatJoinsWhileTasksAreRunning() {
+        Cluster cluster = new Growing();
+        ClusterExecutor executor = new ClusterExecutor(cluster, () -> false);
+        Iterator<Cluster.Task> tasks =
+                Collections.<Cluster.Task>nCopies(PROCESSORS, () -> new byte[1]).iterator();
+        List<byte[]> results = new ArrayList<>();
+
+        WorkerPool.<Cluster.Task, byte[]>work(
+                executor::jobs,
+                () -> tasks.hasNext() ? Optional.of(tasks.next()) : Optional.empty(),
+                cluster::execute,
+                (task, result) -> results.add(result));
+
+        assertEquals(PROCESSORS, results.size());
+    }
+}
