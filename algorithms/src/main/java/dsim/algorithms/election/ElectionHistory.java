@@ -189,8 +189,12 @@ public final class ElectionHistory implements TraceSink {
         }
         election.isDisturbed |= hasGroupChanged && election.isUnderWay();
         if (election.leader.isEmpty() && leadership.isAgreed()) {
-            election.leader = Optional.of(leadership.holders().get(0));
+            election.leader = Optional.of(leadership.holders().get(0).host());
             election.agreedAtNanos = event.timeNanos();
+        } else if (election.leader.isEmpty() && leadership.outsider().isPresent()) {
+            election.leader = leadership.outsider().map(ProcessId::toString);
+            election.agreedAtNanos = event.timeNanos();
+            election.isDisturbed = true; // theory counts the messages of all members
         }
     }
 

@@ -62,7 +62,7 @@ final class ElectionTable implements ReportObserver {
                 Value.of(election.firstNode.host()),
                 Value.of(election.reason),
                 election.leader.isEmpty() ? Value.NONE : new Value.Time(election.agreedAtNanos - election.atNanos),
-                election.leader.map(leader -> Value.of(leader.host())).orElse(Value.NONE),
+                election.leader.map(leader -> Value.of(leader)).orElse(Value.NONE),
                 new Value.Total(Optional.of(new Value.Quantity(election.messages.size(), 0, "")), parts));
     }
 }

@@ -40,7 +40,7 @@ final class LeaderlessPeriods implements TraceSink {
         if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             onObservation(event);
         }
-        if (open && leadership.isAgreed()) {
+        if (open && (leadership.isAgreed() || leadership.outsider().isPresent())) {
             open = false;
             endedNanos.accept(event.timeNanos() - sinceNanos);
         }

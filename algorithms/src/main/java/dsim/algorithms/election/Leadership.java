@@ -3,6 +3,7 @@ package dsim.algorithms.election;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
@@ -13,9 +14,11 @@ import dsim.check.RoleTracker;
 import dsim.trace.TraceEvent;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The role {@code leader}: live nodes that consider themselves the leader. Dead and paused nodes neither lead nor follow. */
@@ -27,6 +30,9 @@ public final class Leadership implements RoleTracker {
     /** The leaders that live nodes accept. */
     private final Multiset<ProcessId> accepted = HashMultiset.create();
 
+    /** The ids of all nodes that ever joined. */
+    private final Set<ProcessId> ids = new HashSet<>();
+
     private int live;
     private ImmutableList<Address> holders = ImmutableList.of();
 
@@ -35,6 +41,7 @@ public final class Leadership implements RoleTracker {
     public void on(TraceEvent event) {
         MemberStatus before = statuses.get(event.node());
         if (event.kind() == TraceEvent.Kind.OBSERVATION && event.subject() instanceof Joined joined) {
+            ids.add(joined.self());
             replace(before, MemberStatus.joined(event.node(), joined.self()), event);
         } else if (before != null) {
             MemberStatus after = after(event, before);
@@ -117,6 +124,13 @@ public final class Leadership implements RoleTracker {
         return holders.size() == 1
                 && accepted.size() == live
                 && accepted.count(status(holders.get(0)).self()) == live;
+    }
+
+    /** The leader that all live nodes follow, if it is another program and no node of this run. */
+    Optional<ProcessId> outsider() {
+        return accepted.size() == live && accepted.elementSet().size() == 1
+                ? Optional.of(Iterables.getOnlyElement(accepted.elementSet())).filter(id -> !ids.contains(id))
+                : Optional.empty();
     }
 
     private void replace(@Nullable MemberStatus before, MemberStatus after, TraceEvent event) {

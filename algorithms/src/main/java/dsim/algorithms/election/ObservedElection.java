@@ -41,7 +41,10 @@ public final class ObservedElection {
 
     final Set<Address> dead = new HashSet<>();
     IdOrder order = IdOrder.LARGEST;
-    Optional<Address> leader = Optional.empty();
+
+    /** The name of the node that has won, or the id of another program. */
+    Optional<String> leader = Optional.empty();
+
     long agreedAtNanos;
     long lastStartNanos;
     long lastSendNanos;

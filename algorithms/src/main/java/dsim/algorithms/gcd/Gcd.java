@@ -124,11 +124,17 @@ public final class Gcd implements AlgorithmProvider {
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))
                 .observedTheory(GcdTheory::of)
                 .narrator(GcdNarration::ofElections)
+                .revision(
+                        2,
+                        "an election ends when all members follow another program",
+                        "election.count",
+                        "election.duration")
                 .live(
                         "bully",
                         "Joins a group at its Group Coordinator Daemon and takes part in elections (lab 2)",
                         mode -> mode.options(LiveBully.Options.class)
                                 .scenario(LiveBully.Options::scenario)
+                                .byDefault("tell-latecomers", "true")
                                 .announcingAddress()
                                 .observer(request ->
                                         new LiveBully(request.options().gcd())))

@@ -2,6 +2,7 @@ package dsim.algorithms.gcd;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Streams;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
@@ -91,6 +92,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     /** Leaders that have not answered their last probe. */
     private final Set<ProcessId> silent = new LinkedHashSet<>();
+
+    /** The members that this one knew when it last announced itself. */
+    private ImmutableSet<ProcessId> told = ImmutableSet.of();
 
     /** Probes that the leader has not answered since it was last known to be alive. */
     private int unansweredProbes;
@@ -182,7 +186,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         if (gcd.hasJoined()
                 && !isElecting()
                 && challenger.isEmpty()
-                && !timer.isFor(Timer.GRACE_PERIOD)
+                && (!timer.isFor(Timer.GRACE_PERIOD) || hasLatecomer(election))
                 && !gcd.isJoining()) {
             if (members.isUnknown(election.from())) {
                 gcd.join();
@@ -190,6 +194,14 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
                 elect();
             }
         }
+    }
+
+    /** A member that has joined since this one announced itself would wait for the announcement in vain. */
+    private boolean hasLatecomer(Election election) {
+        return config.tellLatecomers()
+                && leader.isSelf()
+                && (members.isUnknown(election.from())
+                        || !told.containsAll(members.others().keySet()));
     }
 
     private void onOk() {
@@ -362,6 +374,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         stopAsking();
         leader.accept(self);
         peers.sendCoordinator();
+        told = ImmutableSet.copyOf(members.others().keySet());
         timer.set(Timer.GRACE_PERIOD, config.answerWithin());
     }
 

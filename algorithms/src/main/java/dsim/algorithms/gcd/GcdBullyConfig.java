@@ -41,6 +41,12 @@ public record GcdBullyConfig(
                 unit = Param.Unit.RATIO)
         double unheard,
 
+        @Param(
+                value = "a new leader elects again at once for a member that it has not told",
+                byDefault = "false",
+                hidden = true)
+        boolean tellLatecomers,
+
         MessageFormat format) {
 
     public GcdBullyConfig {

@@ -67,6 +67,7 @@ class GcdBullyTest {
                 Optional.of(Range.just(Duration.ofSeconds(1))),
                 feigns,
                 0,
+                true,
                 new MessageFormat(dialect, 4));
     }
 
@@ -100,6 +101,24 @@ class GcdBullyTest {
 
     private ImmutableList<Observation> noted() {
         return context.take(Noted.class).stream().map(Noted::fact).collect(ImmutableList.toImmutableList());
+    }
+
+    @Test
+    void announcesItselfAgainToAMemberThatJoinsJustAfterItHasWon() {
+        GcdBully member = started(IdOrder.LARGEST);
+        member.onMessage(GCD, new Members(ImmutableMap.of(SELF, at(2))));
+        context.take();
+        Election election = new Election(
+                Optional.empty(), Optional.empty(), ImmutableMap.of(LOW, at(1), SELF, at(2)), Optional.empty());
+
+        member.onMessage(CALLER, election);
+        member.onMessage(CALLER, election);
+
+        assertEquals(
+                ImmutableList.of("Ok " + CALLER, "Coordinator " + at(1), "Ok " + CALLER),
+                sent().stream()
+                        .map(each -> each.message().getClass().getSimpleName() + " " + each.to())
+                        .toList());
     }
 
     private static Sent asked(ProcessId who) {

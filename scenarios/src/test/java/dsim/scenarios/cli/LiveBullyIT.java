@@ -77,6 +77,47 @@ class LiveBullyIT {
     }
 
     @Test
+    void endsItsElectionWhenItFollowsAnotherProgram() throws IOException {
+        try (Program gcd = Program.dsim(directory, "serve", "gcd", "--port", "0")) {
+            String address = "127.0.0.1:" + gcd.port();
+            try (Program leader = Program.dsim(
+                    directory,
+                    "live",
+                    "bully",
+                    "--gcd",
+                    address,
+                    "--identity",
+                    "300,3000000",
+                    "--answer-within",
+                    "10s",
+                    "--coordinator-within",
+                    "20s")) {
+                leader.prints("is the new coordinator");
+
+                Shell.Said said = Shell.in(directory)
+                        .run(
+                                "live",
+                                "bully",
+                                "--gcd",
+                                address,
+                                "--identity",
+                                "20,1234567",
+                                "--for",
+                                "5s",
+                                "--answer-within",
+                                "10s",
+                                "--coordinator-within",
+                                "20s");
+
+                said.assertSays(
+                        ExitCode.OK,
+                        " 300/3000000 1 (ELECTION 1)",
+                        "(leaderless 1, agreed 1, elections 1, restarted 0)");
+            }
+        }
+    }
+
+    @Test
     void isUnreachableIfTheGcdRejectsIt() throws Exception {
         try (ServerSocket gcd = port()) {
             answers(gcd, "8004951d000000000000008c19556e6578706563746564206d6573736167653a2048454c4c4f942e");
