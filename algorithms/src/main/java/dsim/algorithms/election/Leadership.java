@@ -3,7 +3,6 @@ package dsim.algorithms.election;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
@@ -129,7 +128,7 @@ public final class Leadership implements RoleTracker {
     /** The leader that all live nodes follow, if it is another program and no node of this run. */
     Optional<ProcessId> outsider() {
         return accepted.size() == live && accepted.elementSet().size() == 1
-                ? Optional.of(Iterables.getOnlyElement(accepted.elementSet())).filter(id -> !ids.contains(id))
+                ? Optional.of(accepted.iterator().next()).filter(id -> !ids.contains(id))
                 : Optional.empty();
     }
 

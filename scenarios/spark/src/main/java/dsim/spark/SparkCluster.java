@@ -41,8 +41,10 @@ public final class SparkCluster implements Cluster {
 
     private ClusterException refused(RuntimeException cause) {
         return new ClusterException(
-                master + " does not accept this program: it may be of another version than Spark "
-                        + package$.MODULE$.SPARK_VERSION() + ", or no master; SPARK_HOME selects the version",
+                master
+                        + " does not accept this program: a setting may be wrong, or it is of another version than Spark "
+                        + package$.MODULE$.SPARK_VERSION()
+                        + ", or no master; SPARK_HOME selects the version. Spark says: " + firstLine(cause),
                 cause);
     }
 
@@ -64,9 +66,12 @@ public final class SparkCluster implements Cluster {
                     .collect()
                     .get(0);
         } catch (Exception e) { // also the checked exceptions that Spark does not declare
-            String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            throw new ClusterException(master + " stopped: " + reason, e);
+            throw new ClusterException(master + " stopped: " + firstLine(e), e);
         }
+    }
+
+    private static String firstLine(Exception e) {
+        return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     }
 
     @Override

@@ -261,6 +261,7 @@ class SweepCommandTest {
         assertRefused("unknown option '--sedes'. Did you mean '--seeds'?", "--sedes", "1..3");
         assertRefused("is a directory: expected a file", "--csv", ".");
         assertRefused("expected a Spark master, such as spark://", "--on", "http://127.0.0.1:8080");
+        assertRefused("expected a Spark master, such as spark://", "--on", "127.0.0.1:7077");
     }
 
     private void assertRefused(String part, String... more) {

@@ -19,7 +19,7 @@ public final class Lab {
 
     public static Algorithm<?, ?, ?> seed() {
         return Algorithm.named("gossip-lab-seed", LabSeed.Config.class, LabMessage.class, LabSeed::new)
-                .summary("a seed of the gossip assignment, for peers of published programs")
+                .summary("a gossip seed for peers of published programs")
                 .revision(2, JSON_CORRECTION)
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
@@ -27,7 +27,7 @@ public final class Lab {
                 .narrator(LabNarration.SENTENCES)
                 .live(
                         "gossip-seed",
-                        "runs a seed of the gossip assignment",
+                        "runs a seed of a gossip network, also for published programs",
                         mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}"))
                 .build();
     }
@@ -45,7 +45,7 @@ public final class Lab {
 
     public static Algorithm<?, ?, ?> peer() {
         return Algorithm.named("gossip-lab-peer", LabPeer.Config.class, LabMessage.class, LabPeer::new)
-                .summary("a peer of the gossip assignment, for networks of published programs")
+                .summary("a gossip peer for networks of published programs")
                 .revision(2, JSON_CORRECTION)
                 .revision(3, "a neighbour that answers before the next request is alive")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
@@ -57,7 +57,7 @@ public final class Lab {
                 .narrator(LabNarration.SENTENCES)
                 .live(
                         "gossip-peer",
-                        "runs peers of the gossip assignment",
+                        "runs peers of a gossip network, also among published programs",
                         mode -> mode.options(LivePeers.Options.class)
                                 .scenario(LivePeers.Options::scenario)
                                 .announcingAddress()

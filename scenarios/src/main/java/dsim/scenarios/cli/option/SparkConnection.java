@@ -51,7 +51,7 @@ final class SparkConnection {
         this.console = console;
         this.url = url;
         try {
-            if (url.startsWith("http")) {
+            if (url.startsWith("http") || url.matches("[^/]*:[0-9]+")) {
                 throw new IllegalArgumentException("expected a Spark master");
             }
             this.masters = url.startsWith(SCHEME)
@@ -102,16 +102,17 @@ final class SparkConnection {
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof ClusterException failure
                     ? failure
-                    : incompatible(spark, String.valueOf(e.getCause()));
+                    : cannotStart(spark, String.valueOf(e.getCause()));
         } catch (ReflectiveOperationException e) {
-            throw incompatible(spark, e.toString());
+            throw cannotStart(spark, e.toString());
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private static UsageException incompatible(ImmutableList<Path> spark, String reason) {
-        return new UsageException("the Spark in " + spark.get(0).getParent() + " cannot be used: " + reason);
+    private static UsageException cannotStart(ImmutableList<Path> spark, String reason) {
+        return new UsageException("Spark cannot start: " + reason + ". Check --on and the settings; " + HOME
+                + " selects another Spark than that in " + spark.get(0).getParent());
     }
 
     /** The jars that the executors need: first that of dsim, then those of {@code --algorithms}. */
