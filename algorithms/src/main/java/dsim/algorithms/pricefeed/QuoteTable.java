@@ -24,7 +24,9 @@ public final class QuoteTable {
     static final String COLUMNS = "time,base,quote,price";
 
     private static final String TIME =
-            "(time|timestamp|t)(in)?([mu\u00b5]?s|sec|seconds|millis|milliseconds|micros|microseconds|min|h)?|seconds";
+            "(time|timestamp|t|at|elapsed|zeit)(in)?([mu\u00b5]?s|sec|seconds|millis|milliseconds|micros|microseconds|min|h)?"
+                    + "|ms|seconds|millis|milliseconds|micros|microseconds";
+    private static final String INDEX = "|id|no|nr|index|row";
     private static final String BASE = "(base|from)(currency|ccy)?";
     private static final String QUOTE = "(quote|to)(currency|ccy)?";
     private static final String PRICE = "price|(exchange)?rate";
@@ -86,19 +88,32 @@ public final class QuoteTable {
     }
 
     private static Optional<Columns> named(TextTable table) {
+        List<Integer> codes = table.columnsOf(QuoteTable::isCode);
         if (table.columnsNamed(BASE).isEmpty() && table.columnsNamed(QUOTE).isEmpty()) {
-            return Optional.empty();
+            boolean isUsual =
+                    codes.equals(List.of(1, 2)) && !Cells.key(table.name(0)).matches(INDEX + "|" + PRICE);
+            if (!table.hasHeader() || codes.size() != 2 || isUsual) {
+                return Optional.empty();
+            }
         }
-        int base = column(table, BASE, "base");
-        int quote = column(table, QUOTE, "quote");
-        int price = column(table, PRICE, "price");
+        List<Integer> pair = codes.size() == 2 ? codes : List.of();
+        int base = column(
+                table,
+                BASE,
+                "base",
+                without(table, pair, QUOTE).stream().limit(1).toList());
+        int quote = column(
+                table,
+                QUOTE,
+                "quote",
+                pair.stream().filter(column -> column != base).toList());
+        int price = column(table, PRICE, "price", without(table, table.columnsOf(Cells::isNumber), TIME + "|" + INDEX));
         if (!table.columnsNamed(TIME).isEmpty()) {
-            return Optional.of(new Columns(column(table, TIME, "time"), base, quote, price));
+            return Optional.of(new Columns(column(table, TIME, "time", List.of()), base, quote, price));
         }
         for (int other : table.columnsOf(cell -> !Cells.amount(cell).isEmpty())) {
             String name = Cells.key(table.name(other));
-            if (other != price
-                    && (other < base && !name.matches("id|no|nr|index|row") || name.matches(".*(time|date).*"))) {
+            if (other != price && (other < base && !name.matches(INDEX) || name.matches(".*(time|date).*"))) {
                 throw table.mistake(
                         table.sample().get(0),
                         other,
@@ -109,10 +124,17 @@ public final class QuoteTable {
         return Optional.of(new Columns(-1, base, quote, price));
     }
 
-    private static int column(TextTable table, String names, String usual) {
+    /** The column with the usual name, with another known name, or else the only one whose cells fit. */
+    private static int column(TextTable table, String names, String usual, List<Integer> fitting) {
         List<Integer> exact = table.columnsNamed(usual);
-        return table.only(
-                exact.isEmpty() ? table.columnsNamed(names) : exact, "the name '" + usual + "'", "rename one");
+        List<Integer> named = exact.isEmpty() ? table.columnsNamed(names) : exact;
+        return table.only(named.isEmpty() ? fitting : named, "the " + usual, "name one '" + usual + "'");
+    }
+
+    private static List<Integer> without(TextTable table, List<Integer> columns, String names) {
+        return columns.stream()
+                .filter(column -> !Cells.key(table.name(column)).matches(names))
+                .toList();
     }
 
     /** Words may follow the price; a further number could be the price, or its decimals. */

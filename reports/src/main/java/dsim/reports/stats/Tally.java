@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The sorted distinct values of a sample with their counts. Values are not negative. Immutable. */
 public final class Tally {
@@ -35,8 +36,11 @@ public final class Tally {
     public static Tally of(double... values) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);
-        double[] distinct = new double[sorted.length];
-        long[] counts = new long[sorted.length];
+        int kinds = (int) IntStream.range(0, sorted.length)
+                .filter(i -> i == 0 || sorted[i] != sorted[i - 1])
+                .count();
+        double[] distinct = new double[kinds];
+        long[] counts = new long[kinds];
         int size = 0;
         for (double value : sorted) {
             if (size > 0 && distinct[size - 1] == value) {
@@ -47,7 +51,7 @@ public final class Tally {
                 size++;
             }
         }
-        return ofCounts(Arrays.copyOf(distinct, size), Arrays.copyOf(counts, size));
+        return ofCounts(distinct, counts);
     }
 
     /**

@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What the text of a cell says. */
 public final class Cells {
@@ -28,7 +29,7 @@ public final class Cells {
         return !cell.isEmpty() && DIGIT.matchesAllOf(cell);
     }
 
-    static boolean hasDigit(String cell) {
+    public static boolean hasDigit(String cell) {
         return DIGIT.matchesAnyOf(cell);
     }
 
@@ -42,6 +43,16 @@ public final class Cells {
     public static String withoutPointZero(String cell) {
         String whole = cell.endsWith(".0") ? cell.substring(0, cell.length() - 2) : cell;
         return isDigits(whole) ? whole : cell;
+    }
+
+    /** The digits of a whole number that a spreadsheet has formatted, as in {@code 5,001} or {@code 5001.0}; any other cell as it is. */
+    public static String whole(String cell) {
+        String whole = cell.replaceFirst("[.,]00?$", "");
+        return Stream.of(DecimalMark.values())
+                .flatMap(mark -> mark.plain(whole).stream())
+                .filter(Cells::isDigits)
+                .findFirst()
+                .orElse(cell);
     }
 
     /** The part of a cell up to its last digit: {@code 1,5} of {@code 1,5 ms}. */

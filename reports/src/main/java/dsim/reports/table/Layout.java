@@ -5,13 +5,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * The beginning of a table as it appears with one separator.
  *
- * @param titles the number of rows above the header, or above the data
+ * @param titles the number of rows above the data that are not the header
  * @param body the first rows below them
  */
 record Layout(Separator separator, int titles, Optional<TableRow> header, ImmutableList<TableRow> body) {
@@ -19,6 +20,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
     private static final int TITLES_MAX = 30;
     private static final Pattern DAMAGED_NUMBER =
             Pattern.compile("[-+~<>]?(?:[0-9\\uff10-\\uff19]\\S*|(?i:inf|infinity))");
+    private static final Pattern UNIT = Pattern.compile("|[-%$\u20ac\u00a3]|[(\\[][^0-9]{1,12}[)\\]]");
 
     static Layout of(String text, Separator separator, TableKind kind) {
         ImmutableList<TableRow> rows = TableRows.sample(text, separator);
@@ -47,18 +49,60 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
                 && !isPandasHeader(names)
                 && names.width() == width) {
             return new Layout(separator, index, Optional.empty(), rows.subList(index, rows.size()));
-        } else if (names.cells().size() == width - 1 && separator != Separator.COMMA && TableRow.areNumbered(data)) {
+        } else if (names.cells().size() == width - 1 && haveRowNames(text, separator, names, data, kind)) {
             ImmutableList<String> shifted = ImmutableList.<String>builder()
                     .add("")
                     .addAll(names.cells())
                     .build();
-            return new Layout(
-                    separator, index, Optional.of(new TableRow(names.line(), shifted)), below); // R's row names
+            return new Layout(separator, index, Optional.of(new TableRow(names.line(), shifted)), below);
         }
         boolean isTitle = separator == Separator.BLANKS ? names.width() != width : names.width() == 1 && width > 1;
-        return isTitle
-                ? new Layout(separator, start, Optional.empty(), data)
+        if (isTitle) {
+            return new Layout(separator, start, Optional.empty(), data);
+        }
+        return !below.isEmpty() && areUnits(below.get(0))
+                ? new Layout(
+                        separator,
+                        index + 1,
+                        Optional.of(withUnits(names, below.get(0))),
+                        below.subList(1, below.size()))
                 : new Layout(separator, index, header, below);
+    }
+
+    /** Whether the cell that the header lacks is an index. R quotes it, as it does the names. */
+    private static boolean haveRowNames(
+            String text, Separator separator, TableRow names, List<TableRow> data, TableKind kind) {
+        if (separator != Separator.COMMA && TableRow.areNumbered(data)) {
+            return true;
+        } else if (!TableRow.areIndexed(data)) {
+            return false;
+        }
+        List<String> lines = text.lines().limit(data.get(0).line()).toList();
+        String first = lines.get(lines.size() - 1);
+        boolean isQuotedByR = lines.get(names.line() - 1).startsWith("\"")
+                && first.startsWith("\"")
+                && (names.width() > 1 || !first.endsWith("\""));
+        return isQuotedByR || separator != Separator.COMMA && names.width() > 1 && kind.namesIn(names) == names.width();
+    }
+
+    private static boolean areUnits(TableRow row) {
+        Predicate<String> isTime = cell -> cell.matches("[(\\[]?\\p{L}{1,2}[)\\]]?")
+                && TimeUnits.ofColumn(cell).isPresent();
+        return (row.cells().size() > 1 || row.has(isTime))
+                && !row.has(isTime.or(UNIT.asMatchPredicate()).negate());
+    }
+
+    private static TableRow withUnits(TableRow names, TableRow units) {
+        return new TableRow(
+                names.line(),
+                IntStream.range(0, names.cells().size())
+                        .mapToObj(i -> names.cell(i)
+                                + TimeUnits.ofColumn(units.cell(i))
+                                        .filter(unit -> TimeUnits.ofColumn(names.cell(i))
+                                                .isEmpty())
+                                        .map(unit -> " (" + unit + ")")
+                                        .orElse(""))
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     /** The index of the first row of data. Details such as {@code Rows,10} above a header are not data. */

@@ -7,8 +7,14 @@ import java.util.Optional;
 final class Layouts {
 
     /** Of equally good separators the first counts: commas and blanks also occur within cells. */
-    private static final ImmutableList<Separator> PREFERRED =
-            ImmutableList.of(Separator.TAB, Separator.SEMICOLON, Separator.COMMA, Separator.NONE, Separator.BLANKS);
+    private static final ImmutableList<Separator> PREFERRED = ImmutableList.of(
+            Separator.TAB,
+            Separator.SEMICOLON,
+            Separator.COMMA,
+            Separator.BAR,
+            Separator.NONE,
+            Separator.BLANKS,
+            Separator.GAPS);
 
     private Layouts() {}
 
@@ -40,7 +46,7 @@ final class Layouts {
                 .filter(kind.isData())
                 .mapToLong(row -> row.cells().size() == size ? 2 : 1)
                 .sum();
-        boolean isUnit = layout.separator() == Separator.BLANKS
+        boolean isUnit = (layout.separator() == Separator.BLANKS || layout.separator() == Separator.GAPS)
                 && layout.body().stream()
                         .allMatch(row -> row.width() == 2
                                 && TimeUnits.ofColumn(row.cell(1)).isPresent());

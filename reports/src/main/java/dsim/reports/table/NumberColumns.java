@@ -1,8 +1,11 @@
 package dsim.reports.table;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,10 +20,13 @@ import java.util.stream.Stream;
 public record NumberColumns(TextTable table, Optional<Integer> value, Optional<Integer> count) {
 
     private static final String VALUES = "degrees?|deg|values?";
-    private static final String COUNTS = "counts?|freq|frequency|n|occurrences|(numberof|num)?(nodes|peers)";
+    private static final String COUNTS =
+            "counts?|countof.+|freq|frequency|n|occurrences|anzahl|(numberof|num|n)?(nodes|peers)";
     private static final String LABELS = "(peer|node|vertex|row)(id)?|id|index|idx|no|nr|rank|label|name";
+    private static final String BY_COLUMN = "choose with --column NAME|N";
     private static final String ADVICE =
             "choose with --column NAME|N, --column all, --counts (value and count) or --edges";
+    private static final Pattern NUMBER_AND_COLON = Pattern.compile("(?m)^([0-9]++): (?=[0-9]++$)");
     private static final TableKind KIND = new TableKind(
             row -> row.has(Cells::isNumber),
             Pattern.compile(VALUES + "|" + COUNTS + "|" + LABELS),
@@ -33,7 +39,11 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
      * @throws TableException if the text has two readings
      */
     public static NumberColumns find(
-            String text, Optional<String> column, boolean areCounted, Optional<DecimalMark> decimal) {
+            String written, Optional<String> column, boolean areCounted, Optional<DecimalMark> decimal) {
+        String pairs = NUMBER_AND_COLON.matcher(written).replaceAll("$1  ");
+        String text = areCounted || column.isPresent()
+                ? pairs
+                : NumberList.unlabelled(pairs).orElse(pairs);
         TableOptions options = new TableOptions(areCounted || column.isPresent(), decimal);
         if (!areCounted && column.map("all"::equals).orElseGet(() -> NumberList.isList(text))) {
             TextTable list = decimal.equals(Optional.of(DecimalMark.COMMA))
@@ -42,7 +52,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
             return new NumberColumns(list, Optional.empty(), Optional.empty());
         }
         TextTable table = areCounted && NumberList.isPairs(text)
-                ? TextTable.read(text, KIND, options, Separator.ANY)
+                ? TextTable.read(CommentedHeader.uncovered(text, KIND, options), KIND, options, Separator.ANY)
                 : TextTable.read(text, KIND, options);
         if (table.sample().isEmpty()) {
             return new NumberColumns(table, Optional.empty(), Optional.empty());
@@ -82,17 +92,38 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
     }
 
     private static NumberColumns counted(TextTable table, Optional<Integer> given, List<Integer> numbers) {
+        if (given.isEmpty() && numbers.size() == 1 && table.isIndex(0) && TableRow.areIndexed(table.sample())) {
+            return new NumberColumns(table, Optional.of(0), Optional.of(numbers.get(0))); // value_counts() of pandas
+        }
         List<Integer> named =
                 numbers.stream().filter(table.columnsNamed(COUNTS)::contains).toList();
+        List<Integer> unnamed =
+                numbers.stream().filter(column -> !named.contains(column)).toList();
         int value = given.or(() -> table.columnsNamed(VALUES).stream().findFirst())
-                .or(() -> numbers.stream()
-                        .filter(column -> !named.contains(column))
-                        .findFirst())
-                .orElse(0);
+                .orElseGet(() -> named.isEmpty() || unnamed.isEmpty()
+                        ? Iterables.getFirst(numbers, 0)
+                        : table.only(unnamed, "the values", BY_COLUMN));
         List<Integer> others = (named.isEmpty() || named.equals(List.of(value)) ? numbers : named)
                 .stream().filter(column -> column != value).toList();
         int count = table.only(others, "the counts", "name their column 'count'");
-        return new NumberColumns(table, Optional.of(value), Optional.of(count));
+        boolean maySwap = table.columnsNamed(LABELS).contains(count)
+                || !table.hasHeader() && areCountsFirst(table.sample(), value, count);
+        return new NumberColumns(
+                table,
+                Optional.of(
+                        given.isEmpty() && maySwap
+                                ? table.only(List.of(value, count), "the values", BY_COLUMN)
+                                : value),
+                Optional.of(count));
+    }
+
+    /** Whether the supposed values repeat while the supposed counts ascend, as after {@code sort -n | uniq -c}. */
+    private static boolean areCountsFirst(List<TableRow> rows, int value, int count) {
+        return rows.size() > 3
+                && rows.stream().map(row -> row.cell(value)).distinct().count() < rows.size()
+                && rows.stream().allMatch(row -> Cells.isDigits(row.cell(count)))
+                && Comparators.isInStrictOrder(
+                        rows, Comparator.comparingDouble(row -> Double.parseDouble(row.cell(count))));
     }
 
     /** The columns that are read; none if all cells are. */

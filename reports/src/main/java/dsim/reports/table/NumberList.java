@@ -1,6 +1,9 @@
 package dsim.reports.table;
 
+import com.google.common.base.Splitter;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tells a list of numbers, whose line breaks mean nothing, from a table without a header. */
@@ -12,8 +15,27 @@ public final class NumberList {
     private static final Pattern TIGHT_COMMA = Pattern.compile("[0-9],[0-9]");
     private static final Pattern OTHER_SEPARATOR = Pattern.compile("[0-9\"][ \t;\u00a0]++[0-9\"]");
     private static final Pattern EMPTY_CELL = Pattern.compile("^[,;]|[,;] *+[,;]");
+    private static final Pattern LABEL = Pattern.compile("\\s*+(?:\\p{L}[\\p{L} _]*+[:=,;\\n]\\s*+)?+(\\[|c\\()?");
+    private static final int LABELLED_MIN = 4;
 
     private NumberList() {}
+
+    /** A list with a name before it or brackets around it, as Python and R write them, with blanks in their place. */
+    static Optional<String> unlabelled(String text) {
+        Matcher label =
+                LABEL.matcher(Comments.removed(TableRows.beginning(text)).stripTrailing());
+        if (!label.lookingAt() || label.group().isBlank()) {
+            return Optional.empty();
+        }
+        String plain = Comments.removed(text).stripTrailing();
+        boolean hasBrackets = label.group(1) != null && (plain.endsWith("]") || plain.endsWith(")"));
+        String list = label.group().replaceAll("[^\\n]", " ")
+                + plain.substring(label.end(), plain.length() - (hasBrackets ? 1 : 0));
+        List<TableRow> rows = TableRows.sample(list, Separator.ANY);
+        int words = Splitter.on(' ').splitToList(label.group().strip()).size();
+        boolean isNoHeader = hasBrackets || !rows.isEmpty() && rows.get(0).width() >= Math.max(LABELLED_MIN, words + 1);
+        return isNoHeader && isList(list) ? Optional.of(list) : Optional.empty();
+    }
 
     /** Whether a text can only be a list. */
     public static boolean isList(String text) {

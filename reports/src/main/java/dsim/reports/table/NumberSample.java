@@ -25,6 +25,10 @@ public final class NumberSample {
     private int errors;
     private int rows;
     private int missing;
+    private double sum;
+
+    /** Whether the last value had other cells beside it. A spreadsheet's sum often has none. */
+    private boolean wasLabelled;
 
     /**
      * Reads the numbers.
@@ -69,8 +73,13 @@ public final class NumberSample {
     private void add(TableRow row, int column) {
         double value = number(row, column, areWhole);
         if (columns.count().isEmpty()) {
-            values.add(value);
-            rows++;
+            boolean isSum = wasLabelled && row.filled() == 1 && rows > 2 && StrictMath.abs(value - sum) < 1e-9 * sum;
+            if (!isSum) {
+                values.add(value);
+                sum += value;
+                rows++;
+            }
+            wasLabelled = row.filled() > 1;
         } else if (Cells.isMissing(row.cell(columns.count().get()))) {
             wrong(row, column, "missing count of " + Cells.shown(row.cell(column)));
         } else {

@@ -1,16 +1,24 @@
 package dsim.reports.table;
 
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** What stands between the cells of a row. */
 public enum Separator {
     TAB('\t', ""),
     SEMICOLON(';', ""),
     COMMA(',', ""),
+    BAR('|', ""),
     /** Each line is one cell. */
     NONE('\uffff', ""),
     /** Any run of white space. */
     BLANKS('\uffff', " \t\f\u00a0"),
+    /** Two blanks or more, as between aligned columns whose cells have several words. */
+    GAPS('\uffff', ""),
     /** Any run of white space, commas and semicolons. */
     ANY('\uffff', " \t\f\u00a0,;");
+
+    private static final Pattern GAP = Pattern.compile("[ \t]{2,}|\t");
 
     private final char character;
     private final String runs;
@@ -26,7 +34,11 @@ public enum Separator {
 
     /** The text with exactly one {@link #character} between cells. */
     String normalized(String text) {
-        if (runs.isEmpty()) {
+        if (this == GAPS) {
+            return text.lines()
+                    .map(line -> GAP.matcher(line.strip()).replaceAll(String.valueOf(character)))
+                    .collect(Collectors.joining("\n"));
+        } else if (runs.isEmpty()) {
             return text;
         }
         StringBuilder normal = new StringBuilder(text.length());

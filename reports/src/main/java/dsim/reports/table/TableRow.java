@@ -47,6 +47,16 @@ public record TableRow(int line, ImmutableList<String> cells) {
         return IntStream.range(0, rows.size()).allMatch(i -> rows.get(i).cell(0).equals(Integer.toString(first + i)));
     }
 
+    /** Whether the first cells of some rows are distinct whole numbers, as in a selection of numbered rows. */
+    public static boolean areIndexed(List<TableRow> rows) {
+        return rows.stream()
+                        .map(row -> row.cell(0))
+                        .filter(Cells::isDigits)
+                        .distinct()
+                        .count()
+                == rows.size();
+    }
+
     /** The most frequent number of cells; of equally frequent ones, that of the later row. */
     public static int usualSize(List<TableRow> rows) {
         Map<Integer, Integer> counts = new TreeMap<>();

@@ -49,10 +49,11 @@ public final class TableRows {
         }
     }
 
-    /** The whole lines in about the first 32,000 characters after any white space. */
-    private static String beginning(String text) {
-        int end = text.indexOf('\n', PADDING.negate().indexIn(text) + 32_000);
-        return end < 0 ? text : text.substring(0, end);
+    /** The whole lines in about the first 32,000 characters after any white space; of a very long line only a part. */
+    static String beginning(String text) {
+        int from = PADDING.negate().indexIn(text) + 32_000;
+        int end = text.indexOf('\n', from);
+        return text.substring(0, Math.min(end < 0 ? text.length() : end, from + 1_000_000));
     }
 
     private static final class Parser extends AbstractIterator<TableRow> {
@@ -81,6 +82,9 @@ public final class TableRows {
             try {
                 next = records.next();
             } catch (CsvParseException e) {
+                if (e.getCause() instanceof OutOfMemoryError cause) {
+                    throw cause;
+                }
                 throw new TableException(
                         line + 1, "text after a closing quotation mark; within quotes, write it twice");
             }

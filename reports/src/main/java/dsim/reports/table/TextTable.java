@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.document.Numbers;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -16,20 +16,26 @@ import java.util.stream.IntStream;
  */
 public final class TextTable {
 
-    private static final Pattern TOTAL = Pattern.compile("(?i)((grand |sub)?totals?|sum|summe|gesamt|mean|average):?");
-
     private final String text;
     private final Layout layout;
     private final TableKind kind;
     private final TableOptions options;
     private final Iterable<TableRow> body;
+    private final Totals totals;
+    private final long comments;
 
-    private TextTable(String text, Layout layout, TableKind kind, TableOptions options) {
-        this.text = text;
-        this.layout = layout;
+    private TextTable(String written, Function<String, Layout> form, TableKind kind, TableOptions options) {
         this.kind = kind;
         this.options = options;
+        text = Comments.removed(written);
+        comments = written.contains("#") || written.contains("%") ? filledLines(written) - filledLines(text) : 0;
+        layout = form.apply(text);
         body = Iterables.skip(TableRows.of(text, layout.separator()), layout.titles() + (hasHeader() ? 1 : 0));
+        totals = new Totals(layout.body(), body);
+    }
+
+    private static long filledLines(String text) {
+        return text.lines().filter(line -> !line.isBlank()).count();
     }
 
     /**
@@ -38,14 +44,16 @@ public final class TextTable {
      * @throws TableException if it has two readings
      */
     public static TextTable read(String text, TableKind kind, TableOptions options) {
-        String plain = Comments.removed(text);
-        return new TextTable(plain, Layouts.best(plain, kind, options), kind, options);
+        return new TextTable(
+                CommentedHeader.uncovered(text, kind, options),
+                plain -> Layouts.best(plain, kind, options),
+                kind,
+                options);
     }
 
     /** Reads a table whose separator is known. */
     public static TextTable read(String text, TableKind kind, TableOptions options, Separator separator) {
-        String plain = Comments.removed(text);
-        return new TextTable(plain, Layout.of(plain, separator, kind), kind, options);
+        return new TextTable(text, plain -> Layout.of(plain, separator, kind), kind, options);
     }
 
     public Separator separator() {
@@ -82,7 +90,7 @@ public final class TextTable {
 
     private boolean isData(TableRow row) {
         return Cells.hasDigit(row.cell(0))
-                || !TOTAL.matcher(row.cell(0)).matches()
+                || !totals.contains(row)
                         && layout.header()
                                 .filter(names -> names.cells().equals(row.cells()))
                                 .isEmpty();
@@ -106,12 +114,16 @@ public final class TextTable {
                     .map(row -> row.cell(column))
                     .filter(cell -> !Cells.isMissing(cell))
                     .toList();
-            boolean isIndex =
-                    column == 0 && hasHeader() && Cells.key(name(0)).matches("|unnamed0") && layout.size() > 1;
-            return !isIndex
+            return !isIndex(column)
                     && !values.isEmpty()
                     && 2 * values.stream().filter(test).count() >= values.size();
         });
+    }
+
+    /** Whether a column is the unnamed index of R or pandas, also one that pandas has read and written again. */
+    public boolean isIndex(int column) {
+        String name = Cells.key(name(column));
+        return hasHeader() && layout.size() > 1 && (column == 0 && name.isEmpty() || name.matches("unnamed0[0-9]?"));
     }
 
     private ImmutableList<Integer> columns(IntPredicate test) {
@@ -166,7 +178,9 @@ public final class TextTable {
      * @throws TableException if neither the options nor the numbers show it
      */
     public DecimalMark decimalMark(List<Integer> columns) {
-        return options.decimal().orElseGet(() -> DecimalMark.of(this, columns, kind.advice()));
+        boolean hasMarks = text.contains(".") || text.contains(",");
+        return options.decimal()
+                .orElseGet(() -> hasMarks ? DecimalMark.of(this, columns, kind.advice()) : DecimalMark.POINT);
     }
 
     /** An error at the first character of a cell. */
@@ -188,7 +202,8 @@ public final class TextTable {
                         : Numbers.grouped(leftOut) + " left out (missing values, totals or repetitions)")
                 + (layout.titles() == 0
                         ? ""
-                        : "; " + Numbers.counted(layout.titles(), "line") + " above the table skipped");
+                        : "; " + Numbers.counted(layout.titles(), "line") + " above the table skipped")
+                + (comments <= 0 ? "" : "; " + Numbers.counted(comments, "line") + " skipped as comments");
     }
 
     private String labels(List<Integer> columns, String between) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NumberSampleTest {
 
@@ -64,6 +65,22 @@ class NumberSampleTest {
                 "1,5~2,7 | 2 | 5 7",
                 "120~1,234 | POINT | 120 1234",
                 "3~#N/A~7~#DIV/0! | | 3 7",
+                "[3, 2, 7] | | 3 2 7",
+                "degrees: 3, 2, 7, 4 | | 3 2 7 4",
+                "degree~3,2,7,4 | | 3 2 7 4",
+                "# peer,degree~1,3~2,7 | | 3 7",
+                "# degrees of peers~3~7 | | 3 7",
+                "share degree~5% 3~6% 7 | | 3 7",
+                "\"peer\",\"degree\"~\"5\",1,3~\"2\",2,7 | | 3 7",
+                "  peer degree~5 1 3~2 2 7 | | 3 7",
+                ",Unnamed: 0,size~0,0,3~1,1,7 | | 3 7",
+                "city      size~-----~New York  3~Bonn      7 | | 3 7",
+                "word,count~the,9~mean,3~total,7~a,2~sum,21 | | 9 3 7 2",
+                "name,size~Ada,3~Max,7 | | 3 7",
+                "peer,degree~1,3~2,7~Max,7~Median,5 | | 3 7",
+                "no,peer,degree~1,a,3~2,b,7~,Total,10 | | 3 7",
+                "peer,degree~1,3~2,7~3,2~,12 | | 3 7 2",
+                "degree~1~1~1~3 | | 1 1 1 3",
             })
     void readsOrdinaryForms(String text, @Nullable String option, String expected) {
         NumberSample sample = read(text, option);
@@ -90,6 +107,7 @@ class NumberSampleTest {
                 "5,3~9,NA~3,7~4,4 | --column",
                 "5,3,1~9,2,1~3,7,1 | --column",
                 "1,5 2,5 3,5 | --column",
+                "1: 50~2: 20~3: 7 | --counts",
                 "degree,count~1,50~2,20 | --counts",
                 "peer,degree~1,3~2,1,234~3,4 | put quotes",
             })
@@ -100,17 +118,33 @@ class NumberSampleTest {
         assertTrue(message.startsWith("line ") && message.contains(advice), message);
     }
 
-    @Test
-    void findsCountsByName() {
-        assertEquals(
-                ImmutableMap.of(1.0, 50L, 2.0, 20L),
-                read(",Count,degree~0,50,1~1,20,2~2,0,3", "counts").counts());
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ",Count,degree~0,50,1~1,20,2~2,0,3",
+                ",Unnamed: 0,k,count~0,0,1,50~1,1,2,20",
+                ",degree~1,50~2,20",
+                "n_nodes,k~50,1~20,2",
+                "# count degree~50 1~20 2",
+                "k|count~1|50~2|20",
+            })
+    void findsCounts(String text) {
+        assertEquals(ImmutableMap.of(1.0, 50L, 2.0, 20L), read(text, "counts").counts(), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"50 1~20 2~1 7~1 12", "index,degree~1,50~2,20", "run,k,count~7,1,50~7,2,20"})
+    void asksWhichColumnIsCounted(String text) {
+        String message = assertThrows(TableException.class, () -> read(text, "counts"), text)
+                .getMessage();
+
+        assertTrue(message.contains("--column"), message);
     }
 
     @Test
     void reportsMissingValues() {
         assertEquals(
-                "column 1 'degree': 2 rows, 1 left out (missing values, totals or repetitions)",
+                "column 1 'degree': 2 rows, 1 left out (missing values, totals or repetitions); 1 line skipped as comments",
                 read("degree~3~#N/A~# Monday~7", null).summary());
     }
 

@@ -1,5 +1,6 @@
 package dsim.scenarios.compile;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.reports.table.Cells;
@@ -17,6 +18,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,8 +43,9 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
         TextTable table = TextTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
         int column = given.map(table::column).orElseGet(() -> column(table));
         boolean isScenarioSyntax = table.separator() == Separator.NONE
-                && !table.hasHeader()
-                && table.sample().stream().noneMatch(row -> row.cell(0).contains(","));
+                && table.sample().stream()
+                        .map(row -> row.cell(0))
+                        .allMatch(cell -> !cell.contains(",") && (!table.hasHeader() || hasUnit(cell)));
         DecimalMark mark = isScenarioSyntax ? DecimalMark.POINT : table.decimalMark(List.of(column));
         String unit = TimeUnits.ofColumn(table.name(column)).orElse("");
         List<Duration> values = new ArrayList<>();
@@ -69,6 +72,10 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                 .forEach(times::add);
         if (times.stream().anyMatch(named::contains)) {
             times.retainAll(named);
+        } else if (times.size() == 1 && ascends(table, times.get(0))) { // may say when each was measured
+            numbers.stream()
+                    .filter(column -> !times.contains(column) && !ascends(table, column))
+                    .forEach(times::add);
         }
         return table.separator() == Separator.NONE
                 ? 0
@@ -78,16 +85,35 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                         "choose with 'column: NAME' or 'column: N'");
     }
 
+    private static boolean ascends(TextTable table, int column) {
+        return Comparators.isInOrder(
+                table.sample().stream()
+                        .flatMap(row ->
+                                DecimalMark.POINT
+                                        .plain(Cells.amount(row.cell(column)).replace(',', '.'))
+                                        .stream())
+                        .map(Double::valueOf)
+                        .toList(),
+                Comparator.naturalOrder());
+    }
+
     private static boolean hasUnit(String cell) {
-        return Cells.isNumber(Cells.amount(cell)) && Cells.unit(cell).matches("[num\u00b5\u03bc]?s|min|h|d");
+        return Cells.isNumber(Cells.amount(cell)) && unit(cell).matches("[num]?s|min|h|d");
+    }
+
+    /** The unit of a cell as scenarios spell it. */
+    private static String unit(String cell) {
+        String unit = Cells.unit(cell);
+        return TimeUnits.ofColumn(unit)
+                .filter(any -> unit.chars().allMatch(Character::isLetter))
+                .orElse(unit);
     }
 
     /** Programs write more decimals than a nanosecond has; they are rounded. */
     private static Duration duration(int line, String cell, DecimalMark mark, String unitOfColumn) {
         Optional<BigDecimal> amount =
                 mark.plain(Cells.amount(cell)).map(BigDecimal::new).filter(number -> number.signum() > 0);
-        String unit =
-                Cells.unit(cell).isEmpty() ? unitOfColumn : Cells.unit(cell).replaceFirst("[\u00b5\u03bc]", "u");
+        String unit = unit(cell).isEmpty() ? unitOfColumn : unit(cell);
         if (amount.isPresent() && unit.isEmpty()) {
             throw new TableException(
                     line, Cells.shown(cell) + " has no unit: write 12ms, or name the column 'latency (ms)'");

@@ -13,10 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jgrapht.Graph;
-import org.jgrapht.Graphs;
-import org.jgrapht.graph.DefaultEdge;
-import org.jgrapht.graph.Pseudograph;
 
 /** Reads a graph from a table with an edge in each row, as Gephi, NetworkX and SNAP write it. */
 public final class EdgeList {
@@ -36,8 +32,13 @@ public final class EdgeList {
         List<String> head = text.lines().limit(HEAD_LINES).toList();
         TextTable table = TextTable.read(String.join("\n", head), KIND, COLUMNS);
         return isNamed(table)
+                || isAdjacencyList(text)
                 || head.stream().anyMatch(line -> SNAP_HEADER.matcher(line).lookingAt())
                 || !table.hasHeader() && hasAttributes(text);
+    }
+
+    private static boolean isAdjacencyList(String text) {
+        return text.lines().skip(1).limit(1).anyMatch(line -> line.matches("# GMT \\w{3} \\w{3} [ 0-9:]+"));
     }
 
     private static boolean isNamed(TextTable table) {
@@ -63,32 +64,63 @@ public final class EdgeList {
      * @throws TableException if a row is not an edge
      */
     public static GraphDegrees degrees(String text) {
+        if (isAdjacencyList(text)) {
+            throw new TableException(
+                    2, "an adjacency list of NetworkX: save the graph with write_edgelist or write_graphml");
+        }
         TextTable table = TextTable.read(
                 text.lines().map(EdgeList::withoutAttributes).collect(Collectors.joining("\n")), KIND, COLUMNS);
+        if (table.sample().isEmpty()) {
+            throw new TableException(1, "the file contains no edges");
+        }
+        Ends ends = Ends.of(table);
+        int size = TableRow.usualSize(table.sample());
+        TableRow first = table.sample().get(0);
+        boolean mayBeNames = !table.hasHeader() && (first.cell(0).isEmpty() || !first.has(Cells::hasDigit));
         boolean isNamed = isNamed(table);
-        int source = isNamed ? table.only(table.columnsNamed(SOURCE), "the source", "rename one") : 0;
-        int target = isNamed ? table.only(table.columnsNamed(TARGET), "the target", "rename one") : 1;
-        int size = hasAttributes(text) ? 2 : TableRow.usualSize(table.sample());
-        Graph<String, DefaultEdge> graph = new Pseudograph<>(DefaultEdge.class);
-        for (TableRow row : Iterables.skip(table.rows(), !isNamed && startsWithNames(table.sample()) ? 1 : 0)) {
+        GraphDegrees.Counter graph = new GraphDegrees.Counter();
+        int rows = 0;
+        for (TableRow row : Iterables.skip(table.rows(), mayBeNames ? 1 : 0)) {
             if (!isNamed && row.cells().size() != size) {
                 throw new TableException(
                         row.line(),
                         "expected an edge of " + size + " cells, found "
                                 + row.cells().size());
-            } else if (Cells.isMissing(row.cell(source)) || Cells.isMissing(row.cell(target))) {
+            }
+            ends.add(row, graph);
+            rows++;
+        }
+        if (mayBeNames && isEdge(table.sample(), ends, graph)) {
+            ends.add(first, graph);
+            rows++;
+        } else if (isNamed && (graph.has(table.name(ends.source())) || graph.has(table.name(ends.target())))) {
+            graph.add(table.name(ends.source()), table.name(ends.target())); // nodes called node1 and node2
+        }
+        GraphDegrees degrees = graph.degrees();
+        return new GraphDegrees(
+                degrees.tally(), degrees.summary() + "; " + table.summary(List.of(ends.source(), ends.target()), rows));
+    }
+
+    /** The columns of the nodes. */
+    private record Ends(int source, int target) {
+
+        static Ends of(TextTable table) {
+            if (isNamed(table)) {
+                return new Ends(
+                        table.only(table.columnsNamed(SOURCE), "the source", "rename one"),
+                        table.only(table.columnsNamed(TARGET), "the target", "rename one"));
+            }
+            TableRow first = table.sample().get(0);
+            int source = first.width() > 2 && (table.isIndex(0) || first.cell(0).isEmpty()) ? 1 : 0;
+            return new Ends(source, source + (first.cell(source + 1).matches("<?--?>?|[\u2192\u2194]") ? 2 : 1));
+        }
+
+        void add(TableRow row, GraphDegrees.Counter graph) {
+            if (Cells.isMissing(row.cell(source)) || Cells.isMissing(row.cell(target))) {
                 throw new TableException(row.line(), "an edge needs two nodes");
             }
-            Graphs.addEdgeWithVertices(graph, node(row.cell(source)), node(row.cell(target)));
+            graph.add(node(row.cell(source)), node(row.cell(target)));
         }
-        if (graph.edgeSet().isEmpty()) {
-            throw new TableException(1, "the file contains no edges");
-        }
-        GraphDegrees degrees = GraphDegrees.of(graph);
-        return new GraphDegrees(
-                degrees.tally(),
-                degrees.summary() + "; "
-                        + table.summary(List.of(source, target), graph.edgeSet().size()));
     }
 
     /** The same node may be written with composed or separate accents, and by pandas as 7 or 7.0. */
@@ -96,10 +128,25 @@ public final class EdgeList {
         return Normalizer.normalize(Cells.withoutPointZero(cell), Normalizer.Form.NFC);
     }
 
-    /** Whether words stand above nodes that are numbers. */
-    private static boolean startsWithNames(List<TableRow> rows) {
-        return rows.size() > 1
-                && !rows.get(0).has(Cells::isNumber)
-                && rows.stream().skip(1).allMatch(row -> Cells.isNumber(row.cell(0)) && Cells.isNumber(row.cell(1)));
+    /**
+     * Whether the first row is an edge and not a header.
+     *
+     * @param others the edges of the other rows
+     * @throws TableException if it may be both
+     */
+    private static boolean isEdge(List<TableRow> rows, Ends ends, GraphDegrees.Counter others) {
+        TableRow first = rows.get(0);
+        if (rows.size() == 1
+                || others.has(node(first.cell(ends.source())))
+                || others.has(node(first.cell(ends.target())))) {
+            return true;
+        } else if (first.cell(0).isEmpty()
+                || rows.stream().skip(1).allMatch(row -> Cells.hasDigit(row.cell(ends.source())))) {
+            return false;
+        }
+        throw new TableException(
+                first.line(),
+                Cells.shown(String.join(" ", first.cells()))
+                        + " may be an edge or a header: begin with a line that names the columns source and target");
     }
 }

@@ -2,9 +2,10 @@ package dsim.scenarios.study;
 
 import dsim.document.Numbers;
 import dsim.reports.stats.Tally;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.jgrapht.Graph;
-import org.jgrapht.Graphs;
 
 /**
  * The degrees of a user's graph: for each node, the number of other nodes that it has a link with.
@@ -15,15 +16,52 @@ public record GraphDegrees(Tally tally, String summary) {
 
     /** Counts the degrees of a graph that may have loops and repeated edges. */
     public static <V, E> GraphDegrees of(Graph<V, E> graph) {
-        int[] degrees = graph.vertexSet().stream()
-                .mapToInt(node -> Graphs.neighborSetOf(graph, node).size() - (graph.containsEdge(node, node) ? 1 : 0))
-                .toArray();
-        long links = Arrays.stream(degrees).asLongStream().sum() / 2;
-        long leftOut = graph.edgeSet().size() - links;
-        return new GraphDegrees(
-                Tally.of(degrees),
-                "the degrees of " + Numbers.counted(degrees.length, "node") + " with "
-                        + Numbers.counted(links, "undirected link")
-                        + (leftOut == 0 ? "" : "; loops and repeated links left out: " + Numbers.grouped(leftOut)));
+        Counter counter = new Counter();
+        graph.vertexSet().forEach(counter::number);
+        graph.edgeSet().forEach(edge -> counter.add(graph.getEdgeSource(edge), graph.getEdgeTarget(edge)));
+        return counter.degrees();
+    }
+
+    /** Collects edges as pairs of numbers, in far less memory than a graph needs. */
+    static final class Counter {
+        private final Map<Object, Integer> numbers = new HashMap<>();
+        private final LongStream.Builder edges = LongStream.builder();
+
+        private int number(Object node) {
+            return numbers.computeIfAbsent(node, any -> numbers.size());
+        }
+
+        boolean has(Object node) {
+            return numbers.containsKey(node);
+        }
+
+        void add(Object source, Object target) {
+            int a = number(source);
+            int b = number(target);
+            edges.add((long) Math.min(a, b) << Integer.SIZE | Math.max(a, b));
+        }
+
+        /** Ends the counting. */
+        GraphDegrees degrees() {
+            long[] sorted = edges.build().sorted().toArray();
+            int[] degrees = new int[numbers.size()];
+            numbers.clear();
+            long links = 0;
+            for (int i = 0; i < sorted.length; i++) {
+                int low = (int) (sorted[i] >> Integer.SIZE);
+                int high = (int) sorted[i];
+                if (low != high && (i == 0 || sorted[i] != sorted[i - 1])) {
+                    degrees[low]++;
+                    degrees[high]++;
+                    links++;
+                }
+            }
+            long leftOut = sorted.length - links;
+            return new GraphDegrees(
+                    Tally.of(degrees),
+                    "the degrees of " + Numbers.counted(degrees.length, "node") + " with "
+                            + Numbers.counted(links, "undirected link")
+                            + (leftOut == 0 ? "" : "; loops and repeated links left out: " + Numbers.grouped(leftOut)));
+        }
     }
 }

@@ -50,6 +50,9 @@ class SavedFilesTest {
                 "12 ms\n1.500 ms\n",
                 "Pings of day 2\nhost;RTT (ms)\na;12\nb;#N/A\nc;1,5\n",
                 ",time_s,latency_s\n0,1,0.012\n1,2,0.0015000000000000002\n",
+                "# rtt_ms\n1.2e+01\n1.5e+00\n",
+                "probe,rtt\n-,ms\n1,12\n2,1.5\n",
+                "12 msec\n1.5MS\n",
                 "delay\n12ms\n1,5ms\n",
                 "12ms north\n1500µs south\n",
             })

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Brings a user's table into the form of a {@link CsvTable}. Cells are text: in a full row, none is a comment, a total or a missing value. */
+/** Brings a user's table into the form of a {@link CsvTable}. Cells are text: in a row with a key, none is a comment, a total or a missing value. */
 final class KeyedRows {
 
     private static final TableKind KIND =
@@ -44,26 +44,26 @@ final class KeyedRows {
                 .mapToInt(TableRow::width)
                 .max()
                 .orElse(0);
-        int titles = Iterables.indexOf(
-                all,
-                row -> row.width() > CsvTable.FOURTH
-                        && 3 * row.filled() > 2 * width
-                        && (separator != Separator.BLANKS || row.width() <= width));
-        if (titles < 0) {
-            throw new TableException(1, CsvTable.TOO_NARROW);
-        }
+        int titles = titles(all, width, separator);
         TableRow first = all.get(titles);
         boolean hasHeader = !Cells.isNumber(first.cell(CsvTable.FOURTH));
+        if (hasHeader && Cells.isDigits(first.cell(0))) {
+            throw new TableException(
+                    first.line(), "this may be a row or the header: begin with a line that names the columns");
+        }
         List<TableRow> rows = hasHeader
                 ? all.stream()
                         .skip(titles)
-                        .filter(row -> !row.cells().equals(first.cells()))
+                        .filter(row -> !row.cells().equals(first.cells()) && !isTotal(row))
                         .toList()
                 : all.stream()
                         .dropWhile(row -> !Cells.isNumber(row.cell(CsvTable.FOURTH)))
                         .toList();
         List<String> names = new ArrayList<>(hasHeader ? first.cells() : Collections.nCopies(size, ""));
-        if (hasHeader && names.size() == width - 1 && TableRow.areNumbered(rows)) {
+        if (hasHeader
+                && names.size() == width - 1
+                && TableRow.areIndexed(rows)
+                && (separator != Separator.COMMA || TableRow.areNumbered(rows))) {
             names.add(0, ""); // R's row names
         }
         List<Integer> columns = columns(names, rows, hasHeader);
@@ -73,18 +73,39 @@ final class KeyedRows {
         return written(names, columns, rows, all.size() - rows.size());
     }
 
+    /** The number of rows above the header, or above the data. */
+    private static int titles(List<TableRow> all, int width, Separator separator) {
+        int full = Iterables.indexOf(
+                all,
+                row -> row.width() > CsvTable.FOURTH
+                        && 3 * row.filled() > 2 * width
+                        && (separator != Separator.BLANKS || row.width() <= width));
+        if (full < 0) {
+            throw new TableException(1, CsvTable.TOO_NARROW);
+        }
+        int named = Iterables.indexOf(
+                all,
+                row -> row.width() > CsvTable.FOURTH
+                        && row.has(KeyedRows::isId)
+                        && (row.has(KeyedRows::isYear)
+                                || row.line() < all.get(full).line()));
+        return named < 0 ? full : named;
+    }
+
     private static CleanTable written(List<String> names, List<Integer> columns, List<TableRow> rows, int skipped) {
         List<String> header = distinct(Lists.transform(columns, names::get));
         StringBuilder csv = new StringBuilder(line(header));
         Set<String> keys = new LinkedHashSet<>();
+        int incomplete = 0;
         for (TableRow row : rows) {
             List<String> cells = new ArrayList<>(Lists.transform(columns, row::cell));
-            if (Cells.key(header.get(CsvTable.FOURTH)).equals("year")) {
-                cells.set(CsvTable.FOURTH, Cells.withoutPointZero(cells.get(CsvTable.FOURTH)));
+            if (isYear(header.get(CsvTable.FOURTH))) {
+                cells.set(CsvTable.FOURTH, Cells.whole(cells.get(CsvTable.FOURTH)));
             }
             if (row.width() > names.size() || row.cells().size() <= Collections.max(columns)) {
                 throw new TableException(row.line(), row.cells().size() + " columns, not " + names.size());
             }
+            incomplete += Cells.isMissing(cells.get(0)) || Cells.isMissing(cells.get(CsvTable.FOURTH)) ? 1 : 0;
             keys.add(cells.get(0) + cells.get(CsvTable.FOURTH));
             csv.append(line(cells));
         }
@@ -93,13 +114,31 @@ final class KeyedRows {
                 "key " + Cells.shown(header.get(0)) + " and " + Cells.shown(header.get(CsvTable.FOURTH))
                         + ": " + Numbers.counted(rows.size(), "row") + " with " + Numbers.counted(keys.size(), "key")
                         + ", "
-                        + Numbers.counted(skipped, "line") + " of titles and names");
+                        + Numbers.counted(skipped, "line") + " of titles, names and totals"
+                        + (incomplete == 0
+                                ? ""
+                                : "; a part of the key is missing in " + Numbers.counted(incomplete, "row")));
+    }
+
+    private static boolean isId(String name) {
+        return Cells.key(name).matches("(player)?id");
+    }
+
+    private static boolean isYear(String name) {
+        return Cells.key(name).equals("year");
+    }
+
+    private static boolean isTotal(TableRow row) {
+        return Cells.key(row.cell(0)).matches("(grand)?total")
+                && row.cell(CsvTable.FOURTH).isEmpty();
     }
 
     private static boolean isComment(TableRow row) {
-        return row.width() <= CsvTable.FOURTH
-                && Comments.removed(row.cell(0)).isBlank()
-                && !row.cell(0).isEmpty();
+        boolean isRule = row.filled() > 0 && row.count(cell -> cell.matches(":?---+:?")) == row.filled();
+        return isRule
+                || row.width() <= CsvTable.FOURTH
+                        && Comments.removed(row.cell(0)).isBlank()
+                        && !row.cell(0).isEmpty();
     }
 
     /** The columns without an unnamed index and empty margins, with those of the key as the first and the fourth. */
@@ -111,8 +150,8 @@ final class KeyedRows {
                 && rows.stream()
                         .map(row -> row.cell(column))
                         .allMatch(cell -> cell.isEmpty() || hasHeader && column == 0 && Cells.isDigits(cell)));
-        int id = Iterables.indexOf(names, name -> Cells.key(name).matches("(player)?id"));
-        int year = Iterables.indexOf(names, name -> Cells.key(name).equals("year"));
+        int id = Iterables.indexOf(names, KeyedRows::isId);
+        int year = Iterables.indexOf(names, KeyedRows::isYear);
         if (columns.size() > CsvTable.FOURTH
                 && columns.indexOf(id) > 0
                 && year >= 0

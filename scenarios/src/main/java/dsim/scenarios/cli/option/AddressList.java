@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.option;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The addresses in a table: in each row {@code HOST:PORT}, or a host and a port in two cells.
+ * The addresses in a table: in each row {@code HOST:PORT}, or a host and a port in two cells. A single row may have several.
  *
  * @param lines each distinct address with its first line
  * @param summary what was read and what was left out
@@ -41,19 +43,25 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
     static AddressList parse(String text) {
         String joined = text.replaceAll(" {1,20}: {0,20}(?=[0-9])|: {1,20}(?=[0-9]++(?![.:-]))", ":");
         TableOptions options = new TableOptions(true, Optional.empty());
-        TextTable table = TextTable.read(joined, KIND, options);
+        TableKind kind = Splitter.on(CharMatcher.anyOf(" \t\r\n,;:\""))
+                        .splitToStream(text)
+                        .anyMatch(DOTTED_HOST.asMatchPredicate())
+                ? new TableKind(row -> KIND.isData().test(row) && !isTitle(row), KIND.names(), KIND.advice())
+                : KIND;
+        TextTable table = TextTable.read(joined, kind, options);
         List<Integer> named =
                 ImmutableList.copyOf(Iterables.concat(table.columnsNamed(HOST), table.columnsNamed(PORT)));
         if (named.size() != 2 || table.columnsNamed(PORT).size() != 1) {
-            table = TextTable.read(joined, KIND, options, Separator.ANY);
+            table = TextTable.read(joined, kind, options, Separator.ANY);
             named = List.of();
         }
         Map<String, Integer> lines = new LinkedHashMap<>();
+        int used = 0;
         for (TableRow row : named.isEmpty() ? table.raggedRows() : table.rows()) {
             List<String> found = named.isEmpty()
                     ? addresses(row)
-                    : List.of(row.cell(named.get(0)) + ":" + Cells.withoutPointZero(row.cell(named.get(1))));
-            if (found.size() > 1) {
+                    : List.of(row.cell(named.get(0)) + ":" + Cells.whole(row.cell(named.get(1))));
+            if (found.size() > 1 && table.sample().size() > 1) {
                 throw new TableException(
                         row.line(),
                         "the address may be " + Cells.shown(found.get(0)) + " or " + Cells.shown(found.get(1))
@@ -62,9 +70,18 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
                 throw new TableException(
                         row.line(), "expected HOST:PORT, found " + Cells.shown(String.join(" ", row.cells())));
             }
-            lines.putIfAbsent(found.get(0), row.line());
+            int before = lines.size();
+            found.forEach(address -> lines.putIfAbsent(address, row.line()));
+            used += lines.size() > before ? 1 : 0;
         }
-        return new AddressList(ImmutableMap.copyOf(lines), table.summary(named, lines.size()));
+        return new AddressList(ImmutableMap.copyOf(lines), table.summary(named, used));
+    }
+
+    /** Such as {@code Seeds 2026}, which above hosts with dots is not a host and a port. */
+    private static boolean isTitle(TableRow row) {
+        return row.width() == 2
+                && row.cell(0).matches("[A-Z][a-z]+")
+                && row.cell(1).matches("[0-9]{1,3}|20[0-9]{2}");
     }
 
     private static List<String> addresses(TableRow row) {
@@ -75,8 +92,8 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
                     || row.width() == 2 && !Cells.isNumber(cell) && !Cells.isMissing(cell);
             if (ADDRESS.matcher(cell).matches()) {
                 found.add(cell);
-            } else if (isHost && Cells.isDigits(row.cell(i + 1))) {
-                found.add(cell + ":" + row.cell(i + 1));
+            } else if (isHost && Cells.isDigits(Cells.whole(row.cell(i + 1)))) {
+                found.add(cell + ":" + Cells.whole(row.cell(i + 1)));
             } else if (isHost && row.width() == 2 && Cells.isDigits(row.cell(i - 1))) {
                 found.add(cell + ":" + row.cell(i - 1));
             }

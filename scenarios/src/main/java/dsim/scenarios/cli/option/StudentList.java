@@ -1,11 +1,12 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.random.Seed;
 import dsim.reports.table.Cells;
-import dsim.reports.table.DecimalMark;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
@@ -14,6 +15,8 @@ import dsim.reports.table.TextTable;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,9 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
     private static final TableKind KIND =
             new TableKind(row -> row.has(cell -> seed(cell).isPresent()), "seeds?|name|number|id|" + NUMBERS);
 
+    /** Brackets, and what makes a spreadsheet keep a number as text. */
+    private static final CharMatcher WRAPPING = CharMatcher.anyOf("()='\"");
+
     /** Running numbers, years and marks are shorter than student numbers. */
     private static final int DIGITS_MIN = 5;
 
@@ -55,13 +61,17 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
 
     static StudentList parse(String text, Optional<String> given) {
         TextTable table = TextTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
+        Iterable<TableRow> rows = table.raggedRows();
+        if (given.isEmpty() && isOneLineOfSeeds(table)) {
+            return parse(String.join("\n", Iterables.getOnlyElement(rows).cells()), given);
+        }
         boolean isOnePerRow = table.sample().stream().allMatch(row -> seeds(row).size() == 1);
         boolean hasUnnamedCells = table.sample().stream()
                 .anyMatch(row -> table.name(row.width() - 1).isEmpty());
         Optional<Integer> column =
                 given.map(table::column).or(() -> isOnePerRow && hasUnnamedCells ? Optional.empty() : column(table));
         Map<Seed, String> names = new LinkedHashMap<>();
-        for (TableRow row : column.isEmpty() ? table.raggedRows() : table.rows()) {
+        for (TableRow row : column.isEmpty() ? rows : table.rows()) {
             List<String> found = column.map(index -> List.of(row.cell(index))).orElseGet(() -> seeds(row));
             Seed seed = seed(found.size() == 1 ? found.get(0) : "")
                     .orElseThrow(() -> new TableException(
@@ -84,13 +94,33 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                 ImmutableMap.copyOf(names), table.summary(column.stream().toList(), names.size()));
     }
 
+    private static boolean isOneLineOfSeeds(TextTable table) {
+        return !table.hasHeader()
+                && Iterables.size(table.raggedRows()) == 1
+                && table.sample().stream()
+                        .anyMatch(row -> row.filled() > 1 && seeds(row).size() == row.filled());
+    }
+
+    /** Long numbers, such as those of phones, and beside them short ids that are no running numbers. */
+    private static List<Integer> longOrNamed(TextTable table) {
+        List<Integer> found = new ArrayList<>(table.columnsOf(StudentList::isLong));
+        List<Integer> named = table.columnsNamed("id|number");
+        if (!found.isEmpty() && Collections.disjoint(found, named)) {
+            named.stream()
+                    .filter(table.columnsOf(cell -> seed(cell).isPresent())::contains)
+                    .filter(column -> !table.sample().get(0).cell(column).matches("[01]"))
+                    .forEach(found::add);
+        }
+        return found;
+    }
+
     /** The column that the first applicable rule selects. */
     private static Optional<Integer> column(TextTable table) {
         return Stream.of(
                         table.columnsOf(cell -> cell.startsWith(PREFIX)),
                         table.columnsNamed("seeds?"),
                         table.columnsNamed(NUMBERS),
-                        table.columnsOf(StudentList::isLong),
+                        longOrNamed(table),
                         table.columnsOf(cell -> cell.matches(
                                 "[A-Za-z]{1,2}[0-9]{5,}|[0-9.,]+[eE]\\+[0-9]+")), // refused, not passed over
                         table.columnsOf(cell -> seed(cell).isPresent()))
@@ -112,14 +142,11 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
 
     /** A seed, also as spreadsheets format whole numbers. A number that has lost digits to its exponent is none. */
     private static Optional<Seed> seed(String cell) {
-        String whole = Ascii.toLowerCase(cell).replaceFirst("^su: ", PREFIX).replaceFirst("[.,]00?$", "");
+        String whole = Ascii.toLowerCase(WRAPPING.trimFrom(cell)).replaceFirst("^su: ", PREFIX);
         if (whole.matches("[0-9]\\.[0-9]{1,19}e\\+?[0-9]{1,2}") && new BigDecimal(whole).scale() == 0) {
             whole = new BigDecimal(whole).toPlainString();
-        } else if (Cells.isNumber(whole)) {
-            whole = DecimalMark.POINT
-                    .plain(whole)
-                    .filter(Cells::isDigits)
-                    .orElse(DecimalMark.COMMA.plain(whole).orElse(whole));
+        } else {
+            whole = Cells.whole(whole);
         }
         try {
             return Optional.of(Seed.parse(whole));

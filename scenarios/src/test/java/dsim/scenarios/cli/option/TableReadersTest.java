@@ -39,6 +39,10 @@ class TableReadersTest {
                 "Ada King Byron 1234567~Bob 2345678",
                 "Byron, Ada\t1234567~Reed, Bob\t2345678",
                 "name,number~Byron, Ada,1234567~Bob,2345678",
+                "1234567, 2345678",
+                "Ada (1234567)~Max (2345678)",
+                "| name | number |~|---|---|~| Ada | '1234567 |~| Max | 2345678 |",
+                "name,number~,-~Ada,1234567~Bob,2345678",
                 "Year,2026~name,number~Ada,1234567~Bob,2345678",
             })
     void readsStudents(String text) {
@@ -63,6 +67,7 @@ class TableReadersTest {
                 "name,number~Ada,1234567~Bob,unknown~Cid,2345678",
                 "Ada,12345x7~Bob,2345678~Cid,3456789",
                 "1234567~#N/A",
+                "name,id,phone~Ada,17,5551234~Bob,18,5552345",
             })
     void refusesDoubtfulStudents(String text) {
         assertThrows(TableException.class, () -> StudentList.parse(text.replace('~', '\n'), Optional.empty()), text);
@@ -74,6 +79,9 @@ class TableReadersTest {
                 "127.0.0.1 5001 # first~localhost,5002",
                 "My seeds~~Port;Note;IP~5001;in the lab;127.0.0.1~5002;;localhost",
                 ",seed~0,\"127.0.0.1:5001\"~1,localhost : 5002,~2,localhost:5002",
+                "Seeds 2026~127.0.0.1:5001~localhost:5002",
+                "127.0.0.1:5001, localhost:5002",
+                "ip;port~127.0.0.1;5.001~localhost;5.002",
                 "Seeds 2026~address~127.0.0.1:5001~localhost:5002",
             })
     void readsAddresses(String text) {
@@ -90,6 +98,8 @@ class TableReadersTest {
                 "a b {}~a c {'weight': 2, 'colour': 'red'}~a d {}",
                 "# Nodes: 4 Edges: 5~# FromNodeId\tToNodeId~0\t1~1\t0~0\t2~0\t3~3\t3",
                 "from;to~1;2~1;3~4;1",
+                "from,to~mean,b~mean,c~mean,d",
+                "node1,node2~node1,node3~node1,node4",
             })
     void readsTheEdgesOfAStar(String form) {
         String text = form.replace('~', '\n');
@@ -103,6 +113,31 @@ class TableReadersTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                ",0,1~0,7,1~1,7,2~2,7,3",
+                "\"\",\"V1\",\"V2\"~\"1\",7,1~\"2\",7,2~\"3\",7,3",
+                "a -> b~a -> c~a -> d",
+                "peer,friend~p1,p2~p1,p3~p1,p4",
+                "a b~a c~d a",
+            })
+    void readsAStarWithoutKnownNames(String form) {
+        Tally degrees = EdgeList.degrees(form.replace('~', '\n')).tally();
+
+        assertEquals(List.of(4L, 3L, 3.0), List.of(degrees.n(), degrees.count(0), degrees.value(1)), form);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"peer,friend~a,b~a,c", "#a.py~# GMT Mon Jan  5 10:00:00 2026~# ~0 1~1 2~2"})
+    void refusesDoubtfulEdges(String text) {
+        assertThrows(TableException.class, () -> EdgeList.degrees(text.replace('~', '\n')), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "price,c1,c2,time~1.1,EUR,USD,0~1350.5,USD,KRW,0.3",
+                "base,target,bid,ms~EUR,USD,1.1,0~USD,KRW,1350.5,300",
+                "# time_ms,base,quote,price~0,EUR,USD,1.1~300,USD,KRW,1350.5",
+                "time,base,quote,price~ms,,,$~0,EUR,USD,1.1~300,USD,KRW,1350.5",
                 "Monday~PRICE;Quote;Base;Time (ms);~1,1;USD;EUR;0;~1.350,5;KRW;USD;300;",
                 ",time,base,quote,price~0,0.0,EUR,USD,1.1~1,0.30000000000000004,USD,KRW,\"1,350.5\"",
                 "0 EUR USD 1,1~0,3  USD KRW 1350,5",
@@ -120,6 +155,7 @@ class TableReadersTest {
             strings = {
                 "Players,,,,~id,name,team,year,note~~#7,\"Reed, Bob\",Elks,2002,",
                 ";id;name;team;year;note;~0;#7;Reed, Bob;Elks;2002;;~;;;;;;",
+                "Exported,by,Ada,on Monday~id,name,team,year,note~#7,\"Reed, Bob\",Elks,2002,~Total,,,,",
                 "year\tname\tid\tteam\tnote~2002\tReed, Bob\t#7\tElks\t",
             })
     void readsPlayers(String text) {
@@ -128,12 +164,22 @@ class TableReadersTest {
                 CsvTable.parse(CsvTable.clean(text.replace('~', '\n')).text()).rows());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0,a,Ada,Owls,2001~1,b,Bob,Elks,2002",
+                "id  name  team  year note~0  a  Ada B  Owls  2001  x~1  b  Bob  Elks  2002  y"
+            })
+    void takesNoPlayerForTheHeader(String text) {
+        assertThrows(TableException.class, () -> CsvTable.clean(text.replace('~', '\n')), text);
+    }
+
     /** Fuzzing: {@code -Dfuzz.texts=N} tries more. */
     @Test
     void readsOrRefusesAnyText() {
         List<String> pieces = Splitter.on('|')
                 .splitToList(
-                        "\n|\n|\n|\r|,|,|,|;|\t| |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|\0|\ufffe|\uffff|😀");
+                        "\n|\n|\n|\r|,|,|,|;|\t| |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|  |---|[|]|->|\0|\ufffe|\uffff|😀");
         List<Function<String, Object>> readers = List.of(
                 text -> new NumberSample(
                                 NumberColumns.find(text, Optional.empty(), text.length() % 2 == 0, Optional.empty()),
