@@ -22,6 +22,8 @@ public final class JsonReader {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
+    private static final String ADVICE_FOR_PROGRAMMERS = ": enable `.*| \\(not recognized as one since .*";
+
     private JsonReader() {}
 
     /**
@@ -40,7 +42,8 @@ public final class JsonReader {
             String line = Optional.ofNullable(e.getLocation())
                     .map(location -> ", in line " + location.getLineNr())
                     .orElse("");
-            throw new BrokenRecordException("invalid JSON" + line + ": " + e.getOriginalMessage());
+            throw new BrokenRecordException("invalid JSON" + line + ": "
+                    + String.valueOf(e.getOriginalMessage()).replaceFirst(ADVICE_FOR_PROGRAMMERS, ""));
         }
     }
 

@@ -76,8 +76,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
             }
             bytes = in.readNBytes(most + 1);
         } catch (OutOfMemoryError e) { // the size of a pipe is not known beforehand
-            throw new UsageException("'" + name + "' does not fit into memory: the limit is " + mebibytesMax
-                    + " MiB, if -Xmx gives Java enough");
+            throw new UsageException(outOfMemory(name) + "; the limit is " + mebibytesMax + " MiB");
         } catch (NoSuchFileException e) {
             throw new UsageException("no such file: '" + name + "'; " + sense);
         } catch (IOException e) {
@@ -87,6 +86,24 @@ public final class InputFile implements dsim.algorithm.InputFile {
             throw tooLarge();
         }
         return bytes;
+    }
+
+    /**
+     * Parses a file.
+     *
+     * @throws UsageException if Java has too little memory for it
+     */
+    public static <T> T parsed(String name, Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (OutOfMemoryError e) {
+            throw new UsageException(outOfMemory(name));
+        }
+    }
+
+    /** The complaint about a file for which Java has too little memory. */
+    public static String outOfMemory(String name) {
+        return "'" + name + "' does not fit into memory: give Java more, such as DSIM_JAVA_OPTS=-Xmx4g";
     }
 
     private UsageException tooLarge() {
@@ -109,7 +126,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
     @Override
     public String text() {
         try {
-            return SavedText.decode(bytes());
+            return parsed(name, () -> SavedText.decode(bytes()));
         } catch (IllegalArgumentException e) {
             throw new UsageException("'" + name + "' is " + e.getMessage() + (sense.isEmpty() ? "" : "; " + sense));
         }

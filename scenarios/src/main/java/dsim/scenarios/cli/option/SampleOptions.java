@@ -47,6 +47,10 @@ public final class SampleOptions {
      * @throws UsageException if it is invalid or has two readings
      */
     public Sample read(Console console, String file, boolean areWhole) {
+        return InputFile.parsed(file, () -> parse(console, file, areWhole));
+    }
+
+    private Sample parse(Console console, String file, boolean areWhole) {
         boolean isColumn = counts || column.isPresent();
         if (edges && isColumn) {
             throw new UsageException("--edges cannot be combined with --counts or --column");

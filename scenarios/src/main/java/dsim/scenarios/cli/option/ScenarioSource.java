@@ -82,14 +82,14 @@ public final class ScenarioSource {
                     nameOrFile,
                     name -> new InputFile(console, name, ResourceLoader.MOST_BYTES >> 20, "expected a scenario")
                             .bytes());
-            return reader.read(
-                    STDIN, ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes)), overrides);
+            ResourceLoader pipe = ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes));
+            return InputFile.parsed(nameOrFile, () -> reader.read(STDIN, pipe, overrides));
         } else if (Files.isDirectory(file)) {
             throw new UsageException("'" + nameOrFile + "' is a directory: expected a scenario file");
         } else if (!Files.isRegularFile(file)) {
             throw new UsageException(missing(nameOrFile, file));
         }
-        return reader.read(nameOrFile, folder, overrides);
+        return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
     }
 
     private String missing(String nameOrFile, Path file) {

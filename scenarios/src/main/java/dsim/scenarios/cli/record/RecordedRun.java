@@ -7,6 +7,7 @@ import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
@@ -95,6 +96,8 @@ public record RecordedRun(
         Path file = file(console, given);
         try {
             return StoredRecord.parse(content(file));
+        } catch (OutOfMemoryError e) {
+            throw new UsageException(InputFile.outOfMemory(file.toString()));
         } catch (NoSuchFileException | NotDirectoryException e) {
             throw new UsageException(
                     file.endsWith(given)
