@@ -35,6 +35,9 @@ public final class TextExport {
 
     private final SpaceTimeRecorder run;
 
+    /** What the format had no room for. */
+    private String omission = "";
+
     /** Events that have been recorded completely. */
     public TextExport(SpaceTimeRecorder run) {
         this.run = run;
@@ -44,7 +47,7 @@ public final class TextExport {
     public String extent() {
         long others = run.events.stream().filter(event -> !event.isMessage()).count();
         return Numbers.grouped(run.messages) + " of " + Numbers.grouped(run.sent) + " messages and "
-                + Numbers.grouped(others) + " of " + Numbers.grouped(run.others) + " other events";
+                + Numbers.grouped(others) + " of " + Numbers.grouped(run.others) + " other events" + omission;
     }
 
     /** A description of an event in one line. */
@@ -156,13 +159,10 @@ public final class TextExport {
             }
         }
         StringBuilder diagram = new StringBuilder("sequenceDiagram\n");
-        diagram.append("    %% ").append(extent());
-        diagram.append(
-                left == 0
-                        ? ""
-                        : "; the last " + Numbers.grouped(left)
-                                + " lines are left out: Mermaid draws 50,000 characters");
-        diagram.append('\n');
+        omission = left == 0
+                ? ""
+                : "; the last " + Numbers.grouped(left) + " lines are left out: Mermaid draws 50,000 characters";
+        diagram.append("    %% ").append(extent()).append('\n');
         participants.values().forEach(diagram::append);
         lines.forEach(line -> diagram.append(line).append('\n'));
         return diagram.toString();
