@@ -24,9 +24,12 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -236,6 +239,11 @@ public final class Algorithm<C extends Record, M, T> {
                 .or(() -> actions.isEmpty() ? Optional.empty() : Optional.of(RequestTracker.ofOperations()));
     }
 
+    /** See {@link Builder#timeout}. */
+    public Optional<Duration> timeout(String metric, Record group) {
+        return Optional.ofNullable(parts.timeouts.get(metric)).map(timeout -> timeout.apply(parts.config.cast(group)));
+    }
+
     /** See {@link Builder#sameForAllSeeds}. */
     public Optional<String> sameForAllSeeds(Record group) {
         return parts.sameForAllSeeds.apply(parts.config.cast(group));
@@ -278,6 +286,7 @@ public final class Algorithm<C extends Record, M, T> {
         private BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> theory =
                 (run, shared) -> ImmutableList::of;
         private Optional<Supplier<RequestTracker>> requests = Optional.empty();
+        private final Map<String, Function<C, Duration>> timeouts = new TreeMap<>();
         private Function<C, Optional<String>> sameForAllSeeds = group -> Optional.empty();
         private Supplier<Function<TraceEvent, Optional<String>>> narrator = () -> event -> Optional.empty();
         private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
@@ -508,6 +517,12 @@ public final class Algorithm<C extends Record, M, T> {
         /** When client requests are done; by default as {@link RequestTracker#ofOperations} decides. */
         public Builder<C, M, T> requests(Supplier<RequestTracker> perRun) {
             requests = Optional.of(perRun);
+            return this;
+        }
+
+        /** What a lost message may add to a metric in seconds. The intervals of sweeps with loss allow for it. */
+        public Builder<C, M, T> timeout(String metric, Function<C, Duration> timeout) {
+            timeouts.put(metric, timeout);
             return this;
         }
 

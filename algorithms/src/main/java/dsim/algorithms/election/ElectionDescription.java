@@ -66,6 +66,7 @@ public final class ElectionDescription {
                         Unit.SECONDS,
                         "longest time from a missed leader until all nodes agree",
                         LeaderlessPeriods::duration))
+                .timeout("election.duration", handoverWithin)
                 .metric(PERIODS.metric(
                         "election.count",
                         Unit.COUNT,

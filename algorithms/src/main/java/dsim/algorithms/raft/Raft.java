@@ -71,6 +71,7 @@ public final class Raft implements AlgorithmProvider {
                         MetricDefinition.Unit.SECONDS,
                         "time without a running leader of the highest term, the first election included",
                         CurrentLeader::leaderless))
+                .timeout("raft.leaderless", config -> config.electionTimeout().high())
                 .check(
                         "has-leader",
                         "the leader of the highest term is running",

@@ -149,7 +149,9 @@ public final class JsonPrinter {
         if (series.shape() != Series.Shape.BAND) {
             object.put("y", list(series.y()));
         }
-        if (!series.low().equals(series.y()) || !series.high().equals(series.y())) {
+        if (series.shape() == Series.Shape.ESTIMATES
+                || !series.low().equals(series.y())
+                || !series.high().equals(series.y())) {
             object.put("low", list(series.low()));
             object.put("high", list(series.high()));
         }

@@ -40,6 +40,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         STUDENT("Student's t"),
         BOUNDED("bounds of a share or a frequency (Clopper–Pearson, Gaffke)"),
         SKEWED("widened for skewed or mostly equal values"),
+        TIMEOUT("widened for a run in which a lost message costs one more timeout"),
         FEW_RUNS("no interval with fewer than " + StopRule.RUNS_MIN + " runs"),
         CONSTANT("no interval where all runs have the same value, since rare ones may differ"),
         FEW_EXCEPTIONS("no interval where too few runs differ from the usual value");
@@ -67,7 +68,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
             return none(runs, Method.CONSTANT);
         }
         boolean isFrequency = kind != Kind.DIFFERENCE && runs.values().allMatch(value -> value == 0 || value == 1);
-        if (!isFrequency && exceptions < EXCEPTIONS_MIN) {
+        if (!(isFrequency && usual == 0) && exceptions < EXCEPTIONS_MIN) { // a count that is mostly 1 may also be 2
             return none(runs, Method.FEW_EXCEPTIONS);
         }
         Interval student = runs.tInterval(LEVEL);
@@ -78,6 +79,27 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         Method method = isFrequency ? Method.BOUNDED : interval.equals(student) ? Method.STUDENT : Method.SKEWED;
         double low = kind != Kind.DIFFERENCE && runs.min() >= 0 ? StrictMath.max(0, interval.low()) : interval.low();
         return new MeanInterval(runs.mean(), Optional.of(new Interval(low, interval.high())), method);
+    }
+
+    /**
+     * The interval for times that a rare run may exceed by far, although the others are close together.
+     *
+     * @param timeout by how much such a run may exceed all others; 0 if there is none
+     */
+    public static MeanInterval of(Summary runs, Kind kind, double timeout) {
+        MeanInterval seen = of(runs, kind);
+        if (timeout == 0 || seen.interval.isEmpty()) {
+            return seen;
+        }
+        double low = kind == Kind.DIFFERENCE
+                ? -upperBound(negated(runs), timeout - runs.min())
+                : seen.interval.get().low();
+        Interval student = runs.tInterval(LEVEL);
+        Interval bounded = new Interval(low, upperBound(runs, runs.max() + timeout)).including(student.high());
+        return new MeanInterval(
+                seen.mean,
+                Optional.of(kind == Kind.DIFFERENCE ? bounded.including(student.low()) : bounded),
+                Method.TIMEOUT);
     }
 
     /** The form for reports. */

@@ -16,6 +16,7 @@ import org.apache.commons.math3.special.Erf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MeanIntervalTest {
 
@@ -79,6 +80,31 @@ class MeanIntervalTest {
             assertTrue(n < 400 || given.size() > 500, "many runs give an interval");
             assertCovers(law, given, n + " runs");
         }
+    }
+
+    /** An election takes 10 to 20 ms, and 1.5 s more if a message is lost. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0.002, 0.02, 0.1, 0.4})
+    void coversTimesWithRareTimeouts(double lost) {
+        Law law = new Law(
+                "timeouts", Kind.AMOUNT, 0.015 + 1.5 * lost, r -> r.nextDouble(0.01, 0.02) + 1.5 * event(r, lost));
+        Random random = new Random(1);
+        for (int n : new int[] {10, 30, 100}) {
+            List<Interval> given = Stream.generate(
+                            () -> MeanInterval.of(Summary.of(law.sample(random, n)), law.kind(), 1.5))
+                    .limit(500)
+                    .map(each -> each.interval().orElseThrow())
+                    .toList();
+
+            assertCovers(law, given, n + " runs");
+        }
+    }
+
+    @Test
+    void doesNotTakeACountThatIsMostlyOneForAShare() {
+        Summary runs = Summary.of(1, 1, 1, 1, 0, 1, 1, 1, 1, 1);
+
+        assertEquals(Optional.empty(), MeanInterval.of(runs, Kind.AMOUNT).interval());
     }
 
     @Test

@@ -48,17 +48,22 @@ final class DeprecatedFields {
         Map<String, Object> fromFirst = new LinkedHashMap<>();
         boolean isFirst = point.point().values().equals(first.point().values());
         point.values().forEach((metric, values) -> {
-            metrics.put(metric, statistics(Summary.of(values), point.point().kind(metric), shown.contains(metric)));
+            Summary summary = Summary.of(values);
+            metrics.put(metric, statistics(summary, point.point().mean(metric, summary), shown.contains(metric)));
             if (!isFirst) {
                 point.difference(metric, first)
-                        .ifPresent(difference ->
-                                fromFirst.put(metric, statistics(difference, MeanInterval.Kind.DIFFERENCE, false)));
+                        .ifPresent(difference -> fromFirst.put(
+                                metric,
+                                statistics(
+                                        difference,
+                                        point.point().meanDifference(metric, difference, first.point()),
+                                        false)));
             }
         });
         return ImmutableMap.of("values", point.point().values(), "metrics", metrics, "fromFirst", fromFirst);
     }
 
-    private static ImmutableMap<String, ?> statistics(Summary summary, MeanInterval.Kind kind, boolean hasBootstrap) {
+    private static ImmutableMap<String, ?> statistics(Summary summary, MeanInterval mean, boolean hasBootstrap) {
         ImmutableMap.Builder<String, Object> fields = ImmutableMap.builder();
         fields.put("n", summary.n())
                 .put("mean", summary.mean())
@@ -66,7 +71,7 @@ final class DeprecatedFields {
                 .put("median", summary.median())
                 .put("max", summary.max());
         if (summary.n() > 1) {
-            Optional<Interval> interval = MeanInterval.of(summary, kind).interval();
+            Optional<Interval> interval = mean.interval();
             fields.put("sd", summary.standardDeviation()).put("t95", ends(interval));
             if (hasBootstrap) {
                 fields.put("bootstrap95", ends(interval.map(least -> SweepReport.bootstrap(summary, least))));

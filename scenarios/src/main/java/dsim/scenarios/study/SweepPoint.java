@@ -2,8 +2,11 @@ package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.MetricDefinition;
+import dsim.fault.Fault;
 import dsim.reports.stats.MeanInterval;
+import dsim.reports.stats.Summary;
 import dsim.scenarios.model.Scenario;
+import java.util.Comparator;
 import java.util.stream.Collectors;
 
 /**
@@ -15,8 +18,39 @@ import java.util.stream.Collectors;
  */
 public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario, String definition) {
 
-    /** What is known of the values of a metric. */
-    MeanInterval.Kind kind(String metric) {
+    /** The mean of a metric at this point. */
+    MeanInterval mean(String metric, Summary values) {
+        return MeanInterval.of(values, kind(metric), timeout(metric));
+    }
+
+    /** The mean of the differences of a metric from another point. */
+    MeanInterval meanDifference(String metric, Summary differences, SweepPoint base) {
+        return MeanInterval.of(
+                differences, MeanInterval.Kind.DIFFERENCE, Math.max(timeout(metric), base.timeout(metric)));
+    }
+
+    /** The seconds that a message which is lost by chance may add to a metric, or to a part such as its {@code .max}. */
+    private double timeout(String metric) {
+        String whole = metric.replaceFirst("\\.(min|mean|max|longest)$", "");
+        return scenario.groups().stream()
+                .flatMap(group ->
+                        group.algorithm().timeout(whole, group.program().config()).stream())
+                .max(Comparator.naturalOrder())
+                .filter(any -> losesByChance())
+                .map(timeout -> timeout.toNanos() / 1e9)
+                .orElse(0.0);
+    }
+
+    private boolean losesByChance() {
+        return scenario.chaos().isPresent()
+                || scenario.algorithms().stream()
+                        .map(scenario::deployment)
+                        .anyMatch(run -> run.has(Fault.Lose.class)
+                                || run.links().stream()
+                                        .anyMatch(link -> link.loss().share() > 0));
+    }
+
+    private MeanInterval.Kind kind(String metric) {
         boolean isShare = scenario.algorithms().stream()
                 .flatMap(algorithm -> algorithm.metrics().stream())
                 .anyMatch(each -> each.name().equals(metric) && each.unit() == MetricDefinition.Unit.RATIO);

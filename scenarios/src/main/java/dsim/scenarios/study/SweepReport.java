@@ -94,8 +94,7 @@ public final class SweepReport {
         }
 
         Optional<MeanInterval> mean(String metric) {
-            return Optional.ofNullable(values.get(metric))
-                    .map(column -> MeanInterval.of(Summary.of(column), point.kind(metric)));
+            return Optional.ofNullable(values.get(metric)).map(column -> point.mean(metric, Summary.of(column)));
         }
 
         /**
@@ -272,7 +271,8 @@ public final class SweepReport {
         shown.forEach(metric -> table.with(
                 Column.numbers(metric, metric, unit(metric)),
                 point -> point.difference(metric, base)
-                        .map(pairs -> MeanInterval.of(pairs, MeanInterval.Kind.DIFFERENCE)
+                        .map(pairs -> point.point()
+                                .meanDifference(metric, pairs, base.point())
                                 .estimate())));
         return table.build();
     }
@@ -314,8 +314,7 @@ public final class SweepReport {
     }
 
     private Statistic statistic(Point at, String metric, Summary summary) {
-        Optional<Interval> interval =
-                MeanInterval.of(summary, at.point().kind(metric)).interval();
+        Optional<Interval> interval = at.point().mean(metric, summary).interval();
         return new Statistic(
                 at,
                 metric,

@@ -94,7 +94,8 @@ public final class SweepRun {
             if (values.size() >= nextCheck) {
                 nextCheck = values.size() + 1L + values.size() / 20;
                 double[] all = values.stream().mapToDouble(Double::doubleValue).toArray();
-                if (target.rule().isEnough(Summary.of(all), point.kind(target.metric()))) {
+                if (all.length >= target.rule().runsMax()
+                        || target.rule().isMetBy(point.mean(target.metric(), Summary.of(all)))) {
                     wanted = ready;
                 }
             }

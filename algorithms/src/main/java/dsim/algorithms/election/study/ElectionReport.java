@@ -41,6 +41,9 @@ record ElectionReport(ImmutableList<Row> rows) {
 
     private static final double LEVEL = 0.95;
 
+    /** With fewer nodes there are so few different counts that Student's t covers too rarely. */
+    private static final int ESTIMATED_FROM = 6;
+
     /** With fewer nodes the lower-order terms bend the curve. */
     static final int FITTED_FROM = 16;
 
@@ -88,7 +91,8 @@ record ElectionReport(ImmutableList<Row> rows) {
         }
 
         private Optional<Interval> interval() {
-            return mean().filter(summary -> summary.n() > 1 && rows.stream().anyMatch(row -> row.role() == Role.SAMPLE))
+            return mean().filter(summary -> n >= ESTIMATED_FROM && summary.min() < summary.max())
+                    .filter(summary -> rows.stream().anyMatch(row -> row.role() == Role.SAMPLE))
                     .map(summary -> summary.tInterval(LEVEL));
         }
     }

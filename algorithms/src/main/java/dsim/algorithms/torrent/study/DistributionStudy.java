@@ -16,6 +16,7 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Interval;
+import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import java.util.Comparator;
 import java.util.Optional;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
 /** {@code measure distribution}: the textbook's curves of a server and of peers, with measured times on them. */
 public final class DistributionStudy {
 
-    private static final double LEVEL = 0.95;
     private static final int CURVE_POINTS = 60;
 
     private DistributionStudy() {}
@@ -58,7 +58,7 @@ public final class DistributionStudy {
     private record Point(boolean isSwarm, int nodes, Summary times) {
 
         private Optional<Interval> interval() {
-            return times.n() < 2 ? Optional.empty() : Optional.of(times.tInterval(LEVEL));
+            return MeanInterval.of(times, MeanInterval.Kind.AMOUNT).interval();
         }
 
         private double low() {
@@ -70,7 +70,9 @@ public final class DistributionStudy {
         }
 
         private Value estimate() {
-            return interval().isPresent() ? new Value.Estimate(times.mean(), low(), high()) : Value.of(times.mean(), 3);
+            return times.n() > 1
+                    ? MeanInterval.of(times, MeanInterval.Kind.AMOUNT).estimate()
+                    : Value.of(times.mean(), 3);
         }
     }
 
@@ -163,7 +165,7 @@ public final class DistributionStudy {
                 .caption(
                         "If only the server uploads, the time grows in proportion to N. If the nodes also upload to each other,"
                                 + " it levels off a little above F/u, the time in which one node uploads the whole file. Lines"
-                                + " without marks are the least possible times, marks are measured means with 95 % intervals.")
+                                + " without marks are the least possible times, marks are measured means, with 95 % intervals where the runs give one.")
                 .with(Series.line("server only, least: N F/u_s", x, curve(x, DistributionTrial::serverBound)))
                 .with(Series.line("with peers, least: N F/(u_s + N u)", x, curve(x, DistributionTrial::peerBound)))
                 .with(measured("server only, measured", servers))
@@ -193,7 +195,8 @@ public final class DistributionStudy {
                 "notes",
                 "Notes",
                 ImmutableList.of(
-                        "The server is measured once, since nothing in its runs is random; the peers with 95 % intervals.",
+                        "The server is measured once, since nothing in its runs is random; the peers with 95 % intervals"
+                                + " if there are at least 10 runs (--runs) and enough of them differ.",
                         "F/u is the time in which a node uploads the file: one hour in the textbook (Kurose, Ross), 134 s in"
                                 + " these runs, with 64 pieces of 256 KiB and u = 1 Mbit/s. The server has u_s = 10 u.",
                         "The lower bounds assume that the file can be divided without limit. A piece can be passed on only"
