@@ -27,6 +27,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
     private static final String ADVICE =
             "choose with --column NAME|N, --column all, --counts (value and count) or --edges";
     private static final Pattern NUMBER_AND_COLON = Pattern.compile("(?m)^([0-9]++): (?=[0-9]++$)");
+    private static final Pattern COUNT_FIRST = Pattern.compile("(?im)^[#%] *+(count|freq)");
     private static final TableKind KIND = new TableKind(
             row -> row.has(Cells::isNumber),
             Pattern.compile(VALUES + "|" + COUNTS + "|" + LABELS),
@@ -40,10 +41,10 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
      */
     public static NumberColumns find(
             String written, Optional<String> column, boolean areCounted, Optional<DecimalMark> decimal) {
-        String pairs = NUMBER_AND_COLON.matcher(written).replaceAll("$1  ");
+        String plain = NUMBER_AND_COLON.matcher(written).replaceAll("$1  ");
         String text = areCounted || column.isPresent()
-                ? pairs
-                : NumberList.unlabelled(pairs).orElse(pairs);
+                ? plain
+                : NumberList.unlabelled(plain).orElse(plain);
         TableOptions options = new TableOptions(areCounted || column.isPresent(), decimal);
         if (!areCounted && column.map("all"::equals).orElseGet(() -> NumberList.isList(text))) {
             TextTable list = decimal.equals(Optional.of(DecimalMark.COMMA))
@@ -52,7 +53,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
             return new NumberColumns(list, Optional.empty(), Optional.empty());
         }
         TextTable table = areCounted && NumberList.isPairs(text)
-                ? TextTable.read(CommentedHeader.uncovered(text, KIND, options), KIND, options, Separator.ANY)
+                ? TextTable.read(pairs(text, options), KIND, options, Separator.ANY)
                 : TextTable.read(text, KIND, options);
         if (table.sample().isEmpty()) {
             return new NumberColumns(table, Optional.empty(), Optional.empty());
@@ -65,6 +66,11 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
         return areCounted
                 ? counted(table, given, numbers)
                 : new NumberColumns(table, given.or(() -> Optional.of(values(table, numbers))), Optional.empty());
+    }
+
+    /** Pairs are a value and its count. Of the comments above them, only one that begins with the count says otherwise. */
+    private static String pairs(String text, TableOptions options) {
+        return COUNT_FIRST.matcher(text).find() ? CommentedHeader.uncovered(text, KIND, options) : text;
     }
 
     private static int values(TextTable table, List<Integer> numbers) {

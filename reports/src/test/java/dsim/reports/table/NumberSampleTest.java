@@ -126,6 +126,7 @@ class NumberSampleTest {
                 ",degree~1,50~2,20",
                 "n_nodes,k~50,1~20,2",
                 "# count degree~50 1~20 2",
+                "# peer degrees~1 50~2 20",
                 "k|count~1|50~2|20",
             })
     void findsCounts(String text) {

@@ -61,9 +61,8 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
 
     static StudentList parse(String text, Optional<String> given) {
         TextTable table = TextTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
-        Iterable<TableRow> rows = table.raggedRows();
         if (given.isEmpty() && isOneLineOfSeeds(table)) {
-            return parse(String.join("\n", Iterables.getOnlyElement(rows).cells()), given);
+            return parse(String.join("\n", table.sample().get(0).cells()), given);
         }
         boolean isOnePerRow = table.sample().stream().allMatch(row -> seeds(row).size() == 1);
         boolean hasUnnamedCells = table.sample().stream()
@@ -71,7 +70,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
         Optional<Integer> column =
                 given.map(table::column).or(() -> isOnePerRow && hasUnnamedCells ? Optional.empty() : column(table));
         Map<Seed, String> names = new LinkedHashMap<>();
-        for (TableRow row : column.isEmpty() ? rows : table.rows()) {
+        for (TableRow row : column.isEmpty() ? table.raggedRows() : table.rows()) {
             List<String> found = column.map(index -> List.of(row.cell(index))).orElseGet(() -> seeds(row));
             Seed seed = seed(found.size() == 1 ? found.get(0) : "")
                     .orElseThrow(() -> new TableException(
