@@ -51,9 +51,9 @@ public final class PythonFormat {
             Parameter.of(PYTHON, TEMPLATE, "a Python file and its arguments, in the place of 'run'");
     private static final Parameter<String> FOLDER =
             Parameter.of("folder", ValueTypes.TEXT, ".", "where the program is, from the scenario file");
-    private static final Parameter<Optional<String>> CWD = Parameter.of(
+    private static final Parameter<Optional<Template>> CWD = Parameter.of(
             "cwd",
-            ValueTypes.maybe(ValueTypes.TEXT),
+            ValueTypes.maybe(TEMPLATE),
             "working directory, from 'folder' (default: that of the program)");
     private static final Parameter<ImmutableList<Template>> INPUT =
             Parameter.of("input", ValueTypes.list(TEMPLATE), "[]", "lines for input()");
@@ -101,14 +101,19 @@ public final class PythonFormat {
         }
         String folder = rebaseFolder(values.get(FOLDER), mapping);
         Optional<String> path = scope.files().locate(folder);
-        Optional<String> cwd = values.get(CWD);
+        Optional<Template> cwd = values.get(CWD);
         if (path.isEmpty()) {
             return scope.refuse(mapping.valuePlace(FOLDER.name()), "no such directory: '" + folder + "'");
-        } else if (cwd.isPresent()
-                && scope.files().locate(within(folder, cwd.get())).isEmpty()) {
-            return scope.refuse(
-                    mapping.valuePlace(CWD.name()), "no such directory: '" + within(folder, cwd.get()) + "'");
         }
+        check(
+                cwd.stream().toList(),
+                mapping.valuePlace(CWD.name()),
+                nodes,
+                scope,
+                directory -> checkArgument(
+                        scope.files().locate(within(folder, directory)).isPresent(),
+                        "no such directory: '%s'",
+                        within(folder, directory)));
         List<Template> facts = values.get(WATCH).stream()
                 .flatMap(rule -> Stream.concat(rule.id().stream(), rule.leader().stream()))
                 .toList();

@@ -118,6 +118,7 @@ final class Leaders implements RoleTracker {
         }
         Address leader = leaders.get(0);
         String leaderId = ids.get(leader);
+        String expected = description() + (leaderId == null ? "" : " as " + leaderId);
         for (Map.Entry<Address, String> follower : accepted.entrySet()) {
             Address node = follower.getKey();
             String id = follower.getValue();
@@ -128,11 +129,9 @@ final class Leaders implements RoleTracker {
                 return Optional.of(new Objection(node, node.host() + " knows no leader"));
             } else if (leaderId == null && !ids.containsValue(id)) {
                 leaderId = id; // the leader has not printed its identity: all followers must name the same one
+                expected = node.host() + " follows " + id;
             } else if (!id.equals(leaderId)) {
-                return Optional.of(new Objection(
-                        node,
-                        node.host() + " follows " + id + ", but " + description()
-                                + (leaderId == null ? "" : " as " + leaderId)));
+                return Optional.of(new Objection(node, node.host() + " follows " + id + ", but " + expected));
             }
         }
         return Optional.empty();

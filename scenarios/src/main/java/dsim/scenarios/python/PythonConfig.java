@@ -15,7 +15,7 @@ import java.util.Optional;
 public record PythonConfig(
         Template command,
         String folder,
-        Optional<String> cwd,
+        Optional<Template> cwd,
         ImmutableList<Template> input,
         Writes writes,
         Disk disk,

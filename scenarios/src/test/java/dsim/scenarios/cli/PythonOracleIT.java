@@ -40,7 +40,9 @@ class PythonOracleIT {
                 "storage.py",
                 "values.py",
                 "controls.py",
-                "multicast.py"
+                "multicast.py",
+"processes.py",
+"streams.py"
             })
     void printsWhatTheProgramPrintsWithoutIt(String program, @TempDir Path directory) throws Exception {
         PythonLab.assumePython();

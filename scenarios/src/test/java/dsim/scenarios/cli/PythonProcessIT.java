@@ -73,6 +73,34 @@ class PythonProcessIT {
     }
 
     @Test
+    void worksInADirectoryForEachNode() throws IOException {
+        lab.write("node1/port", "5001");
+        lab.write("node2/port", "5002");
+        lab.write("a.py", "print(open('port').read())");
+
+        lab.run("nodes: {p: {python: a.py, count: 2, cwd: 'node{n}'}}").assertSays(0, "p1: 5001", "p2: 5002");
+        lab.run("nodes: {p: {python: a.py, count: 3, cwd: 'node{n}'}}").assertSays(2, "no such directory: 'node3'");
+    }
+
+    @Test
+    void losesItsChildrenInACrash() throws IOException {
+        lab.write("a.py", "if not os.fork(): server = socket.create_server(('', 5000)); print('bound'); input()");
+
+        lab.run("nodes: {a: {python: a.py}}\nfaults: [{at: 1s, for: 1s, crash: a}]")
+                .assertSays(0, "0.000 s a: bound", "2.000 s a: bound");
+    }
+
+    @Test
+    void comparesFollowersIfTheLeaderHasNoIdentity() throws IOException {
+        lab.write("a.py", "print('leader', ['self', 7, 8][int(sys.argv[1])]); input()");
+
+        lab.run("""
+                nodes: {p: {python: 'a.py {n-1}', count: 3, watch: [{line: self, leader: self}, {line: '(\\d)', leader: $1}]}}
+                expect: [{finally: leader-agreed}]
+                """).assertSays(1, "p3 follows 8, but p2 follows 7");
+    }
+
+    @Test
     void dependsOnTheSeedAlone() throws IOException {
         lab.write("a.py", """
                 import secrets, uuid
@@ -104,8 +132,9 @@ class PythonProcessIT {
             socket.gethostbyname('lab.example')              | 1 | add 'host: lab.example'
             while True: threading.Timer(9, print).start()    | 1 | more than 2000 threads
             os.system('true')                                | 2 | a: a.py:2: os.system('true') is not supported
-            os.fork()                                        | 2 | a.py:2: os.fork is not supported
-            import multiprocessing as m; m.Process().start() | 2 | a.py:2: multiprocessing.Process.start is not
+            while True: os.fork() or time.sleep(99)          | 1 | more than 100 processes
+            import multiprocessing as m; m.Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2
+            os.execv('/bin/true', ['true'])                  | 2 | a.py:2: os.exec is not supported
             socket.socket(socket.AF_UNIX)                    | 2 | a.py:2: socket(AF_UNIX, SOCK_STREAM) is not
             import io; io.FileIO('x', 'w')                   | 2 | writing x without open()
             import _signal; _signal.raise_signal(9)          | 2 | was killed or has crashed
@@ -148,7 +177,10 @@ class PythonProcessIT {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"any(iter(int, 1)) | without waiting, at a.py:2", "while True: print(1) | more than 200,000 lines"
+            value = {
+                "any(iter(int, 1)) | without waiting, at a.py:2",
+                "os.wait() if os.fork() else any(iter(int, 1)) | without waiting, at a.py:2",
+                "while True: print(1) | more than 200,000 lines"
             })
     void endsAtALimit(String program, String message) throws IOException {
         lab.write("a.py", program);
@@ -159,7 +191,7 @@ class PythonProcessIT {
 
     @Test
     void endsWhenDsimIsKilled() throws Exception {
-        lab.write("a.py", "print('looping\\n' * 9999); any(iter(int, 1))");
+        lab.write("a.py", "os.fork() and os.wait(); print('looping\\n' * 9999); any(iter(int, 1))");
         lab.write("s.yaml", "stop: {at: 9s}\n" + ALONE);
         Process dsim = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -172,12 +204,14 @@ class PythonProcessIT {
                 .directory(lab.directory().toFile())
                 .start();
         assertNotEquals(-1, dsim.getInputStream().read());
-        List<ProcessHandle> serverAndNode = dsim.descendants().toList();
+        List<ProcessHandle> serverNodeAndChild = dsim.descendants().toList();
 
         dsim.destroyForcibly();
 
-        assertEquals(2, serverAndNode.size());
-        assertFalse(serverAndNode.get(1).onExit().get(30, TimeUnit.SECONDS).isAlive());
+        assertEquals(3, serverNodeAndChild.size());
+        for (ProcessHandle process : serverNodeAndChild) {
+            assertFalse(process.onExit().get(30, TimeUnit.SECONDS).isAlive());
+        }
     }
 
     @ParameterizedTest

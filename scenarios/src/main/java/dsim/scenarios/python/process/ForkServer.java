@@ -24,6 +24,7 @@ final class ForkServer {
     private static final String SHIM = "dsim_shim";
     private static final ImmutableList<String> MODULES = ImmutableList.of(
             "__init__",
+            "buffers",
             "channel",
             "clock",
             "commands",
@@ -35,10 +36,12 @@ final class ForkServer {
             "guard",
             "identity",
             "loader",
+            "multiprocess",
             "names",
             "node",
             "patching",
             "polling",
+            "processes",
             "reports",
             "scheduler",
             "server",

@@ -39,8 +39,10 @@ public record PythonNode(String group, String name, int number, PythonConfig con
     }
 
     Path cwd() throws IOException {
+        String given =
+                config.cwd().map(cwd -> cwd.expand(name, number, node -> 0)).orElse("");
         return config.cwd().isEmpty() && command().module().isEmpty()
                 ? Objects.requireNonNull(script().getParent())
-                : Path.of(config.folder()).resolve(config.cwd().orElse("")).toRealPath();
+                : Path.of(config.folder()).resolve(given).toRealPath();
     }
 }

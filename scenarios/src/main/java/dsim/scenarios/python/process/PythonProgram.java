@@ -56,7 +56,7 @@ final class PythonProgram implements Program {
                 .put("cwd", node.cwd().toString())
                 .put("disk", run.disk(node, machine.disksLost()).toString())
                 .put("shared", node.config().disk() == PythonConfig.Disk.SHARED)
-                .put("stacks", run.stacks(node).toString())
+                .put("stacks", run.stacks())
                 .put("host", machine.host().name())
                 .put("ip", machine.host().ip())
                 .put("seed", Long.toUnsignedString(machine.random("process").nextLong()))
@@ -121,7 +121,7 @@ final class PythonProgram implements Program {
         } catch (SocketTimeoutException e) {
             throw machine.limitReached(
                     node.name() + " ran for " + STEP_LIMIT.toSeconds() + " s of real time without waiting"
-                            + process.terminate(run.stacks(node))
+                            + process.terminate(run.stacks())
                                     .map(place -> ", at " + place)
                                     .orElse("")
                             + ": an endless loop, or a call that blocks outside the simulation");

@@ -75,8 +75,9 @@ public final class PythonRun implements AutoCloseable {
         return Files.createDirectories(directory.resolve(isShared ? "shared" : node.name() + "." + disksLost));
     }
 
-    Path stacks(PythonNode node) {
-        return directory.resolve(node.name() + ".stacks");
+    /** With the id of a process, the name of the file to which it writes its stacks. */
+    String stacks() {
+        return directory.resolve("stacks-").toString();
     }
 
     void warn(PythonNode node, String text) {

@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The process of one node, and the connection to it: lines of words. See {@code channel.py}. */
 final class ShimProcess implements AutoCloseable {
@@ -26,7 +28,7 @@ final class ShimProcess implements AutoCloseable {
     private static final Splitter WORDS = Splitter.on(' ');
 
     /** The innermost frame of a thread, and a frame outside of libraries, as {@code faulthandler} prints them. */
-    private static final Pattern WAITING = Pattern.compile("first\\):\n.*dsim_shim.* in (_switch|_bootstrap)\\b");
+    private static final Pattern WAITING = Pattern.compile("first\\):\n.*dsim_shim.* in (_switch|_bootstrap|await_turn)\\b");
 
     private static final Pattern OWN_FRAME =
             Pattern.compile("File \"(?![^\"]*/(?:dsim_shim|python3[.0-9]*)/)[^\"]*/([^\"/]+)\", line ([0-9]+)");
@@ -116,19 +118,26 @@ final class ShimProcess implements AutoCloseable {
     }
 
     /**
-     * Ends a process that does not answer, and finds the line that it was running.
+     * Ends a process that does not answer, with those that it has forked, and finds the line that was running.
      *
-     * @param stacks the file to which it then writes the stacks of its threads
+     * @param stacks with its id, the file to which a process then writes the stacks of its threads
      */
-    Optional<String> terminate(Path stacks) {
-        handle.ifPresent(ProcessHandle::destroy);
+    Optional<String> terminate(String stacks) {
+        List<ProcessHandle> processes = handle.stream()
+                .flatMap(first -> Stream.concat(first.descendants(), Stream.of(first)))
+                .toList();
+        processes.forEach(ProcessHandle::destroy);
         beginStep();
         try {
             while (channel.read(received.clear()) >= 0) {
                 await(SelectionKey.OP_READ);
             }
-            return Splitter.on("\n\n")
-                    .splitToStream(Files.readString(stacks, StandardCharsets.ISO_8859_1))
+            List<String> threads = new ArrayList<>();
+            for (ProcessHandle process : processes) {
+                String dump = Files.readString(Path.of(stacks + process.pid()), StandardCharsets.ISO_8859_1);
+                Splitter.on("\n\n").split(dump).forEach(threads::add);
+            }
+            return threads.stream()
                     .filter(WAITING.asPredicate().negate())
                     .flatMap(thread -> OWN_FRAME.matcher(thread).results())
                     .map(frame -> frame.group(1) + ":" + frame.group(2))

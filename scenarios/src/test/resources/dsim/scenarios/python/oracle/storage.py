@@ -2,6 +2,7 @@ import glob
 import logging
 import os
 import pathlib
+import shelve
 import shutil
 import sqlite3
 import tempfile
@@ -49,3 +50,7 @@ print(sqlite3.connect("db").execute("select * from t").fetchall(), sorted(os.lis
 with tempfile.TemporaryDirectory() as folder, tempfile.NamedTemporaryFile("w+", dir=folder) as file:
     print(os.path.isfile(file.name))
 print(os.path.exists(folder))
+with shelve.open(str(here / "shelf")) as shelf:
+    shelf["term"] = 3
+with shelve.open("../shelf") as shelf:
+    print(dict(shelf))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import io
 import os
 import subprocess
@@ -33,6 +34,8 @@ def _run(command: Any, call: str) -> tuple[int, str]:
     name = os.path.basename(path)
     if name in ("", "clear", "cls", "color", "title", "cls||clear") or line == "uname -p":  # `platform` asks
         return 0, ""
+    if name == "fc-list":  # matplotlib asks, and does without
+        raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), name)
     if name not in ("ping", "hostname") or any(operator in line for operator in ("|", ";", "&&")):
         reports.unsupported(f"{call}({line!r})")
     if name == "ping":

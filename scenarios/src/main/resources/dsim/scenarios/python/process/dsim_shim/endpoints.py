@@ -9,6 +9,7 @@ import os
 from _socket import SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from collections import deque
 from collections.abc import Callable
+from typing import Any
 
 from . import channel, names
 from .names import Address
@@ -27,8 +28,13 @@ _FAILURES = {
 
 descriptors: dict[int, Endpoint] = {}
 
+in_use: list[Endpoint] = []
+"""The sockets on which calls of this process wait."""
+
+_open: dict[int, Endpoint] = {}
 _bound: dict[int, Endpoint] = {}
-_numbers = itertools.count(1)
+_last_serial = 0
+_last_number = 0
 
 
 def error(number: int) -> OSError:
@@ -39,6 +45,8 @@ class Endpoint:
     """Apart from the program's socket object, so that dropping that object closes the socket."""
 
     def __init__(self, family: int, kind: int) -> None:
+        global _last_serial
+        self.serial = _last_serial = _last_serial + 1  # by which all processes of the node know it
         self.family = family
         self.kind = kind
         self.number = 0  # by which dsim knows it, once it is bound
@@ -64,10 +72,13 @@ class Endpoint:
         self.has_fin = False
         self.is_shut = False
 
+    def __reduce__(self) -> tuple[object, ...]:
+        return _own_copy, (self.serial,), vars(self)
+
     def open(self) -> int:
         """Takes the lowest free descriptor."""
         descriptor = next(each for each in itertools.count(FIRST_DESCRIPTOR) if each not in descriptors)
-        descriptors[descriptor] = self
+        descriptors[descriptor] = _open[self.serial] = self
         self.references += 1
         return descriptor
 
@@ -92,13 +103,14 @@ class Endpoint:
         return bool(self.options.get((SOL_SOCKET, option)))
 
     def bind(self, address: Address, *, is_implicit: bool = False) -> None:
+        global _last_number
         if is_implicit:
             reuse = "IMPLICIT"
         elif self.has_option(_socket.SO_REUSEPORT):
             reuse = "PORT"
         else:
             reuse = "ADDRESS" if self.has_option(_socket.SO_REUSEADDR) else "NONE"
-        number = next(_numbers)
+        number = _last_number = _last_number + 1
         reply = channel.ask("bind", number, "STREAM" if self.kind == SOCK_STREAM else "DATAGRAM", *address, reuse)
         if reply == "EADDRNOTAVAIL":
             names.warn_unknown(address[0])
@@ -150,6 +162,7 @@ class Endpoint:
         """Drops a descriptor, or a call that was waiting. The last one closes the socket."""
         self.references -= 1
         if not self.references:
+            del _open[self.serial]
             linger = self.options.get((SOL_SOCKET, _socket.SO_LINGER))
             is_abortive = isinstance(linger, bytes) and any(linger[:4]) and not any(linger[4:])
             self.unbind(resets=bool(self.stream) or is_abortive)
@@ -223,6 +236,32 @@ def lookup(descriptor: int) -> Endpoint:
 def close(descriptor: int) -> None:
     if descriptor in descriptors:
         descriptors.pop(descriptor).release()
+
+
+def close_all() -> None:
+    for endpoint in (*descriptors.values(), *in_use):
+        endpoint.release()
+    descriptors.clear()
+
+
+def share_descriptors() -> None:
+    """Counts the descriptors that a new process inherits."""
+    for endpoint in descriptors.values():
+        endpoint.references += 1
+
+
+def export_state() -> tuple[Any, ...]:
+    """What all processes of the node share. Unpickling it updates the sockets that the receiver has."""
+    return _open, _bound, _last_serial, _last_number
+
+
+def import_state(state: tuple[Any, ...]) -> None:
+    global _open, _bound, _last_serial, _last_number
+    _open, _bound, _last_serial, _last_number = state
+
+
+def _own_copy(serial: int) -> Endpoint:
+    return _open.get(serial) or Endpoint.__new__(Endpoint)
 
 
 def with_unread_data() -> list[int]:

@@ -11,16 +11,26 @@ from .patching import after_import, hide, replace
 _source = random.Random(0)
 _seed_generator = random.Random.seed
 
+first_pid = 0
+
 
 def _seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
-    _seed_generator(generator, _source.getrandbits(64) if a is None else a, version)
+    _seed_generator(generator, draw_seed() if a is None else a, version)
+
+
+def draw_seed() -> int:
+    return _source.getrandbits(64)
+
+
+def reseed(seed: int) -> None:
+    _source.seed(seed)
+    random.seed()
 
 
 def start(seed: int) -> None:
-    _source.seed(seed)
-    random.seed()
-    pid, hardware = _source.randrange(1000, 4_000_000), _source.getrandbits(48)
-    replace(os, getpid=lambda: pid, getppid=lambda: 1)
+    global first_pid
+    reseed(seed)
+    first_pid, hardware = _source.randrange(1000, 4_000_000), _source.getrandbits(48)
     after_import("uuid", lambda uuid: replace(uuid, _node=hardware))
 
 

@@ -16,7 +16,7 @@ from os import open as real_os_open
 from typing import Any
 
 from . import disk, reports, terminal
-from .patching import after_import, replace
+from .patching import after_import, hide, replace
 
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
@@ -111,7 +111,7 @@ def _open(
 
 
 def is_redirected(frame: Any) -> bool:
-    """Whether a frame that opens a file is one of the shim's."""
+    """Whether a frame that opens a file or forks is one of the shim's."""
     return bool(frame.f_globals.get("__package__") == __package__)
 
 
@@ -219,4 +219,5 @@ def install() -> None:
     replace(os, **{name: _once_mounted(vars(os)[name], call) for name, call in simulated.items() if name in vars(os)})
     for module in (builtins, io):
         replace(module, open=_once_mounted(real_open, _open))
+    hide("_dbm", "_gdbm", "dbm.sqlite3")  # they open files themselves; `shelve` then uses `dbm.dumb`
     after_import("sqlite3.dbapi2", _redirect_databases)

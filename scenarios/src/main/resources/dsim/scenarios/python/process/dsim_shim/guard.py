@@ -12,7 +12,7 @@ from . import files, reports
 from .patching import after_import, replace
 
 _EVENTS = frozenset((
-    "socket.__new__", "socket.sethostname", "os.fork", "os.forkpty", "os.exec", "os.posix_spawn", "os.system",
+    "socket.__new__", "socket.sethostname", "os.forkpty", "os.exec", "os.posix_spawn", "os.system",
     "os.kill", "os.killpg", "signal.pthread_kill",
 ))  # fmt: skip
 
@@ -26,6 +26,8 @@ _NATIVE_PACKAGES = frozenset((
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in _EVENTS:
         reports.unsupported(event)
+    elif event == "os.fork" and not files.is_redirected(sys._getframe(1)):
+        reports.unsupported("posix.fork")
     elif event == "import" and (package := arguments[0].partition(".")[0]) in _NATIVE_PACKAGES:
         if PathFinder.find_spec(package):  # else the import fails, which libraries that merely try it expect
             reports.unsupported("import " + arguments[0])
@@ -41,9 +43,6 @@ def _refuse(module: str, cls: str, method: str, call: str) -> None:
 def start() -> None:
     replace(_posixsubprocess, fork_exec=reports.refusal("starting a process"))
     replace(signal, sigwait=reports.refusal("signal.sigwait"))
-    _refuse("multiprocessing.process", "BaseProcess", "start", "multiprocessing.Process.start")
-    for method in ("Pool", "Manager"):
-        _refuse("multiprocessing.context", "BaseContext", method, "multiprocessing." + method)
     _refuse("ssl", "SSLContext", "wrap_socket", "ssl.SSLContext.wrap_socket")
     _refuse("ssl", "SSLContext", "wrap_bio", "ssl.SSLContext.wrap_bio")
     _refuse("tkinter", "Tk", "__init__", "tkinter.Tk")

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import atexit
 import contextlib
-import faulthandler
 import gc
 import json
 import logging
 import os
 import resource
-import signal
 import sys
 import time
 from typing import Any, NoReturn
@@ -27,6 +25,7 @@ from . import (
     identity,
     loader,
     names,
+    processes,
     reports,
     scheduler,
     signals,
@@ -67,15 +66,7 @@ def _report_threads() -> NoReturn:
     channel.send_last("waiting", *(reports.portable(place) for place in places if place))
 
 
-def _exit(status: int) -> NoReturn:
-    terminal.screen.end_line()
-    channel.send_last("exit", status & 0xFF, *endpoints.with_unread_data())
-
-
 def _prepare(setup: dict[str, Any]) -> None:
-    # dsim sends SIGTERM to a process that does not answer, and reads from this file where it was.
-    stacks = os.open(setup["stacks"], os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
-    faulthandler.register(signal.SIGTERM, stacks, chain=True)
     with contextlib.suppress(ValueError):  # the user has a lower limit
         resource.setrlimit(resource.RLIMIT_FSIZE, (FILE_BYTES_MAX, FILE_BYTES_MAX))
     os.chdir(setup["cwd"])
@@ -85,12 +76,12 @@ def _prepare(setup: dict[str, Any]) -> None:
     time.tzset()
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], is_shared=setup["shared"])
-    scheduler.start(int(setup["seed"]), _idle)
+    scheduler.start(int(setup["seed"]), processes.idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
+    processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, signals, guard):
         module.start()
-    replace(os, _exit=_exit)
 
 
 def _run_main(setup: dict[str, Any]) -> int:
@@ -121,4 +112,4 @@ def run(descriptor: int) -> NoReturn:
     files.flush_all()
     with contextlib.suppress(AttributeError, ValueError):
         sys.stdout.flush()
-    _exit(status)
+    processes.end(status & 0xFF)

@@ -19,7 +19,7 @@ FRAMES_MAX = 12
 
 _SHIM = os.path.dirname(__file__) + os.sep
 _LIBRARY = os.path.dirname(os.__file__) + os.sep
-_SYSTEM = ("/etc/", "/usr/share/", "/usr/lib/")
+_SYSTEM = ("/etc/", "/usr/share/", "/usr/lib/", "/usr/local/share/", os.path.expanduser("~/.cache/matplotlib/"))
 _MEMORY_ADDRESS = re.compile(r"(?<= at 0x)[0-9a-f]{9,}")
 
 folder = ""

@@ -53,6 +53,9 @@ step_time = 0
 now = 0
 """The uptime that the program sees: reading a clock takes a little time."""
 
+switches = 0
+"""How often a thread of the node has continued."""
+
 main = current = Task()
 tasks = [main]
 
@@ -63,7 +66,7 @@ _idle: Callable[[int], None]
 
 
 def start(seed: int, idle: Callable[[int], None]) -> None:
-    """`idle` takes the next deadline, or -1, and returns when dsim has begun the next step."""
+    """`idle` takes the next deadline, or -1, and returns when a thread may have become ready."""
     global _idle
     _choices.seed(seed)
     _idle = idle
@@ -75,9 +78,28 @@ def begin_step(uptime: int) -> None:
     _steps += 1
 
 
+def export_state() -> tuple[int, ...]:
+    """What all processes of the node share."""
+    return step_time, now, switches, _steps
+
+
+def import_state(state: tuple[int, ...]) -> None:
+    global step_time, now, switches, _steps
+    step_time, now, switches, _steps = state
+
+
+def forget_others() -> None:
+    """After `fork`, the calling thread is the only one."""
+    global main
+    main = current
+    tasks[:] = [main]
+
+
 def _choose() -> Task:
+    global switches
     while not (ready := [task for task in tasks if task.is_ready()]):
         _idle(min((task.deadline for task in tasks if task.deadline is not None), default=-1))
+    switches += 1
     # A thread that spins comes last, so that it sees what the others have done.
     ready = [task for task in ready if not task.is_napping] or ready
     return ready[int(_choices.random() * len(ready))] if len(ready) > 1 else ready[0]

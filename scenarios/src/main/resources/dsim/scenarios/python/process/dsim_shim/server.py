@@ -29,10 +29,11 @@ _PRELOADED = (
 
 
 def _prepare_library(directory: str) -> Any:
-    """Returns the module `node`, which like `commands` imports parts of the library that must see the replacements."""
+    """Returns the module `node`, which like some others imports parts of the library that must see the replacements."""
     for module in (patching, clock, files, entropy, threads, names, sockets, polling, identity, reports):
         module.install()
-    importlib.import_module(".commands", __package__).install()
+    for name in (".buffers", ".commands", ".multiprocess"):
+        importlib.import_module(name, __package__).install()
     node = importlib.import_module(".node", __package__)
     sys.path[:] = [entry for entry in sys.path if entry != directory]
     site.main()  # only now, since installed packages may import anything
@@ -87,6 +88,8 @@ def main() -> None:
         for child in children:
             os.waitpid(child, 0)
         importlib.import_module("shutil").rmtree(directory, ignore_errors=True)
+        if os.getpgrp() == os.getpid():
+            os.killpg(0, signal.SIGKILL)  # what the nodes have forked
     _exit(0)
 
 

@@ -1,14 +1,18 @@
-"""Signals that a program sends to itself. Their handlers run in the main thread, where it waits."""
+"""Signals that the processes of a node send to themselves and each other. Handlers run where the main thread waits."""
 
 from __future__ import annotations
 
 import _thread
+import errno
 import os
 import signal
 from typing import Any
 
-from . import channel, endpoints, reports, scheduler, threads
+from . import endpoints, processes, reports, scheduler, threads
 from .patching import replace
+
+_STOPPING = (signal.SIGSTOP, signal.SIGTSTP)
+_HARMLESS = (signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIGWINCH)
 
 _handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler}
 _handled = 0
@@ -34,24 +38,36 @@ def _set_wakeup_fd(descriptor: int, **_: bool) -> int:
     return previous
 
 
-def _raise(number: int = signal.SIGINT) -> None:
+def deliver(number: int) -> None:
     global _handled
     handler = _getsignal(number)
     if handler == signal.SIG_DFL:
-        channel.send_last("exit", 128 + number, *endpoints.with_unread_data())
+        if number in _STOPPING:
+            reports.unsupported(signal.Signals(number).name)
+        if number in _HARMLESS:
+            return
+        processes.end(-number)
     if handler != signal.SIG_IGN:
         _handled += 1
         if _wakeup_descriptor in endpoints.descriptors:
             endpoints.lookup(_wakeup_descriptor).write(bytes([number]))
         scheduler.main.interrupts.append(lambda: handler(int(number), None))
-        scheduler.run_interrupts()
+
+
+def _raise(number: int = signal.SIGINT) -> None:
+    deliver(number)
+    scheduler.run_interrupts()
 
 
 def _kill(pid: int, number: int) -> None:
-    if pid != os.getpid():
-        reports.unsupported("os.kill of another process")
-    if number:
+    if pid not in processes.table:
+        reports.unsupported("os.kill of a process outside the node")
+    if not processes.table[pid].parent:
+        raise endpoints.error(errno.ESRCH)
+    if number and pid == os.getpid():
         _raise(number)
+    elif number:
+        processes.table[pid].signals.append(int(number))
 
 
 def _pause() -> None:

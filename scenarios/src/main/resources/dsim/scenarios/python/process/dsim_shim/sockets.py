@@ -69,6 +69,7 @@ class Socket:
             timeout = 0
         scheduler.current.multiplexes |= timeout == 0
         endpoint.references += 1
+        endpoints.in_use.append(endpoint)
         try:
             has_waited = scheduler.wait(is_ready, self.__kernel_timeout() if timeout is None else timeout)
             if timeout:  # Python polls, and then uses the descriptor again
@@ -77,6 +78,7 @@ class Socket:
                 raise _socket.timeout("timed out") if timeout else error(errno.EAGAIN)
             return action()
         finally:
+            endpoints.in_use.remove(endpoint)
             endpoint.release()
 
     def __kernel_timeout(self) -> float | None:
@@ -162,8 +164,6 @@ class Socket:
             raise error(errno.ENOTCONN)
         if how != _socket.SHUT_RD:
             endpoint.shut_writing()
-        if ends_reading and endpoint.references > 1:
-            scheduler.nap(1)  # a waiting reader may hold the real lock of a `makefile`, which closing needs
 
     def detach(self) -> int:
         descriptor, self._dsim_descriptor = getattr(self, "_dsim_descriptor", -1), -1

@@ -5,13 +5,14 @@ from __future__ import annotations
 import _thread
 import importlib
 import itertools
+import os
 import sys
 from _thread import get_ident, start_new_thread
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NoReturn
 
 from . import channel, reports, scheduler
-from .patching import after_import, hide, replace
+from .patching import hide, replace
 
 THREADS_MAX = 2000
 
@@ -53,6 +54,9 @@ class Lock:
 
     def _at_fork_reinit(self) -> None:
         self._is_held = False
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("cannot pickle '_thread.lock' object")
 
     __enter__ = acquire_lock = acquire
     release_lock = release
@@ -130,11 +134,21 @@ def start_daemon(function: Callable[..., object], args: tuple[Any, ...], kwargs:
 
 
 def start() -> None:
-    """Numbers the main thread. `fork` still needed its real identity."""
+    """Numbers the main thread."""
     _threading._active.clear()
     _register(_threading.main_thread(), scheduler.main)
     for module in (_threading, _thread):
         replace(module, get_ident=_ident, get_native_id=_ident)
+
+
+def forget_others() -> None:
+    """After `fork`, the calling thread is the main thread, and the only one."""
+    survivor = _threading._main_thread = _threading.current_thread()
+    for thread in _threading._active.values():
+        thread._dsim_is_alive = thread is survivor
+    _threading._active.clear()
+    _threading._active[survivor.ident] = survivor
+    scheduler.forget_others()
 
 
 def join_all() -> None:
@@ -145,20 +159,14 @@ def join_all() -> None:
     scheduler.wait(lambda: all(thread.daemon or not _is_alive(thread) for thread in _threading._active.values()))
 
 
-def _use_threads(multiprocessing: Any) -> None:
-    """Programs also use the locks and queues of `multiprocessing` between threads."""
-    for name in ("Lock", "RLock", "Event", "Semaphore", "BoundedSemaphore", "Condition", "Barrier"):
-        setattr(multiprocessing.BaseContext, name, staticmethod(getattr(_threading, name)))
-    queue = importlib.import_module("queue").Queue
-    replace(multiprocessing.BaseContext, Queue=queue, JoinableQueue=queue)
-
-
 def install() -> None:
     global _threading
     hide("_queue")
-    after_import("multiprocessing.context", _use_threads)
+    register_at_fork = os.register_at_fork
+    replace(os, register_at_fork=lambda **_hooks: None)  # `forget_others` takes the place of the module's own hook
     _threading = importlib.import_module("threading")
+    replace(os, register_at_fork=register_at_fork)
     replace(_threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, excepthook=lambda _arguments: None)
-    replace(_threading, local=importlib.import_module("_threading_local").local)
+    replace(_threading, local=importlib.import_module("_threading_local").local, _shutdown=join_all)
     replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
     replace(_thread, allocate_lock=Lock, allocate=Lock, start_new_thread=start_daemon, start_new=start_daemon)
