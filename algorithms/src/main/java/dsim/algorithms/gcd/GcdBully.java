@@ -45,7 +45,7 @@ import java.util.Set;
  *   <li>An announcement from a member below a live leader is ignored: the leader is asked first, by an ELECTION, so that it
  *       announces itself again.
  *   <li>Only a leader answers probes. A leader probes the higher members.
- *   <li>An announcement without a name means the highest listed member that answers probes.
+ *   <li>An announcement without a name means the highest listed member that answers probes, or has answered the election.
  *   <li>A leader that is announced again though it does not answer probes is taken for a program without them. It is checked by an
  *       ELECTION after {@value #MAX_UNANSWERED_PROBES} probes.
  *   <li>Each peer gets messages in the shape that it uses itself, see {@link PeerConnections}.
@@ -89,6 +89,9 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     /** Higher members that refused the connection in this election. */
     private final Set<ProcessId> disconnected = new LinkedHashSet<>();
+
+    /** Higher members that have answered in this election. */
+    private final Set<ProcessId> answered = new LinkedHashSet<>();
 
     /** Leaders that have not answered their last probe. */
     private final Set<ProcessId> silent = new LinkedHashSet<>();
@@ -174,6 +177,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private void onAnswer(Address from, GroupMessage message) {
         ProcessId peer = peers.onAnswer(from, message);
         if (message instanceof Ok) {
+            answered.add(peer);
             onOk();
         } else if (message instanceof ProbeAnswer) {
             silent.remove(peer);
@@ -256,7 +260,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
                         .filter(id -> isAbove(id, self) && !(isElecting() && disconnected.contains(id)))
                         .sorted(config.order())
                         .collect(ImmutableList.toImmutableList());
-        return Streams.findLast(candidates.stream().filter(id -> !silent.contains(id)))
+        return Streams.findLast(candidates.stream().filter(id -> !silent.contains(id) || answered.contains(id)))
                 .or(() -> Streams.findLast(candidates.stream()));
     }
 
@@ -355,6 +359,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         stopAsking();
         isContested = false;
         disconnected.clear();
+        answered.clear();
         ImmutableList<ProcessId> above = members.above();
         if (above.isEmpty()) {
             lead();
@@ -423,6 +428,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     }
 
     private void onLeaderFailure() {
+        answered.clear();
         if (challenger.isPresent()) {
             follow(challenger.get());
         } else {

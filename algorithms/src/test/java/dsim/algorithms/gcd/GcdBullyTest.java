@@ -314,6 +314,24 @@ class GcdBullyTest {
         assertEquals(ImmutableList.of(new AcceptedLeader(MIDDLE)), noted());
     }
 
+    @Test
+    void followsALeaderWithoutProbesAgainWhenItAnswersTheElection() {
+        GcdBully member = started(IdOrder.LARGEST);
+        ImmutableMap<ProcessId, Address> four = ImmutableMap.of(LOW, at(1), MIDDLE, at(4), HIGH, at(3), SELF, at(2));
+        member.onMessage(GCD, new Members(four));
+        member.onMessage(CALLER, announcedWithoutName(four));
+        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
+        member.onTimer(context.runOut(Timer.NEXT_PROBE));
+        member.onTimer(context.runOut(Timer.PROBE_TIMEOUT));
+        member.onMessage(GCD, new Members(four));
+        member.onMessage(at(3), new Ok(Optional.empty(), ImmutableMap.of(), Optional.empty()));
+        context.take();
+
+        member.onMessage(CALLER, announcedWithoutName(four));
+
+        assertEquals(ImmutableList.of(new AcceptedLeader(HIGH)), noted());
+    }
+
     private static Coordinator announcedWithoutName(ImmutableMap<ProcessId, Address> listed) {
         return new Coordinator(Optional.empty(), Optional.empty(), listed, Optional.empty());
     }
