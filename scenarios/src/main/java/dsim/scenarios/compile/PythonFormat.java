@@ -52,9 +52,7 @@ public final class PythonFormat {
     private static final Parameter<String> FOLDER =
             Parameter.of("folder", ValueTypes.TEXT, ".", "where the program is, from the scenario file");
     private static final Parameter<Optional<Template>> CWD = Parameter.of(
-            "cwd",
-            ValueTypes.maybe(TEMPLATE),
-            "working directory, from 'folder' (default: that of the program)");
+            "cwd", ValueTypes.maybe(TEMPLATE), "working directory, from 'folder' (default: that of the program)");
     private static final Parameter<ImmutableList<Template>> INPUT =
             Parameter.of("input", ValueTypes.list(TEMPLATE), "[]", "lines for input()");
     private static final Parameter<PythonConfig.Writes> WRITES = Parameter.of(

@@ -16,6 +16,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class SpaceTimeRecorder implements TraceSink {
     final List<String> places = new ArrayList<>();
     final List<String> names = new ArrayList<>();
     final List<String> texts = new ArrayList<>(List.of(""));
+    private final BitSet isOfProgram = new BitSet();
 
     /** The number of messages sent. */
     long sent;
@@ -334,7 +336,11 @@ public final class SpaceTimeRecorder implements TraceSink {
 
     /** What an event is about. */
     String text(RecordedEvent event) {
-        return EventText.readable(texts.get(event.text));
+        return text(event.text);
+    }
+
+    String text(int id) {
+        return isOfProgram.get(id) ? texts.get(id) : EventText.readable(texts.get(id));
     }
 
     private int name(String name) {
@@ -353,6 +359,7 @@ public final class SpaceTimeRecorder implements TraceSink {
                 textLength += cut.length();
                 lastText = texts.size();
                 texts.add(cut);
+                isOfProgram.set(lastText, EventText.isOfProgram(subject));
                 textIds.put(cut, lastText);
             }
         }

@@ -7,7 +7,6 @@ import dsim.codec.ByteSink;
 import dsim.document.Numbers;
 import dsim.document.SpaceTime;
 import dsim.fault.FaultReport;
-import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -142,7 +141,7 @@ final class SpaceTimeSection {
             } else if (ids[text] < 0) {
                 textIds.putVarint(0);
                 ids[text] = next++;
-                texts.add(EventText.readable(recorded.texts.get(text)));
+                texts.add(recorded.text(text));
             } else {
                 textIds.putVarint(next - ids[text] + 1);
             }

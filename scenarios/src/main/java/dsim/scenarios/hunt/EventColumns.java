@@ -80,7 +80,7 @@ final class EventColumns implements TraceSink {
                                     .toLowerCase(Locale.ROOT)
                                     .replace('_', '-');
                 case ACTION -> CLIENT + " " + MessageTypes.nameOf(event.subject()) + " " + EventText.content(event);
-                case OBSERVATION -> EventText.readable(event.subject().toString());
+                case OBSERVATION -> EventText.of(event.subject());
                 default -> kind.verb();
             };
         }

@@ -34,14 +34,34 @@ public sealed interface ProgramObservation extends Observation {
         }
     }
 
-    record Exited(int status) implements ProgramObservation {}
+    record Exited(int status) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return "exit " + status;
+        }
+    }
 
     /** Where the threads wait when the run ends. */
-    record Waiting(ImmutableList<String> places) implements ProgramObservation {}
+    record Waiting(ImmutableList<String> places) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return "waits at " + String.join(", ", places);
+        }
+    }
 
     /** See {@link WatchRule#id}. */
-    record HasId(String id) implements ProgramObservation {}
+    record HasId(String id) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return "id: " + id;
+        }
+    }
 
     /** See {@link WatchRule#leader}. */
-    record KnowsLeader(String leader) implements ProgramObservation {}
+    record KnowsLeader(String leader) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return "leader: " + leader;
+        }
+    }
 }

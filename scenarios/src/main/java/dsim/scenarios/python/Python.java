@@ -15,6 +15,7 @@ import dsim.algorithm.Sentences;
 import dsim.algorithms.election.ElectionMessages;
 import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
+import dsim.check.Verdict;
 import dsim.sim.socket.PayloadTransport;
 import dsim.trace.Payload;
 import java.util.Optional;
@@ -89,6 +90,11 @@ public final class Python {
             .build();
 
     private Python() {}
+
+    /** Whether the explanation of a verdict may contain what a program has printed or raised. */
+    public static boolean quotesProgram(Verdict verdict) {
+        return verdict.name().endsWith(NO_EXCEPTION.name()) || verdict.name().contains("prints '");
+    }
 
     private static String raised(String node, ProgramObservation.Raised raised) {
         return node + " raised " + raised;

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** Formats trace events. Simulated nodes are shown by host name, without the port. */
 public final class EventText {
 
-    private static final Pattern VIRTUAL_ADDRESS = Pattern.compile("\\b([A-Za-z][A-Za-z0-9_-]*):1\\b");
+    private static final Pattern VIRTUAL_ADDRESS = Pattern.compile("(?<!\\w\\.)\\b([A-Za-z][A-Za-z0-9_-]*):1\\b");
     private static final Pattern DURATION = Pattern.compile("\\bPT(?:-?[0-9.]+[HMS])+");
     private static final String OPTIONAL = "Optional[";
 
@@ -125,10 +125,17 @@ public final class EventText {
     }
 
     private static String subject(TraceEvent event) {
-        Object subject = event.subject();
-        return subject instanceof Payload || subject instanceof ProgramObservation
-                ? subject.toString()
-                : readable(subject.toString());
+        return of(event.subject());
+    }
+
+    /** The text of a subject for people. */
+    public static String of(Object subject) {
+        return isOfProgram(subject) ? subject.toString() : readable(subject.toString());
+    }
+
+    /** Whether a subject has the text of a program, which is shown as it is. */
+    public static boolean isOfProgram(Object subject) {
+        return subject instanceof Payload || subject instanceof ProgramObservation;
     }
 
     /**

@@ -61,7 +61,7 @@ final class RequestReport {
             table.row(
                     new Value.Time(request.atNanos()),
                     request.node().host(),
-                    EventText.readable(request.message().toString()),
+                    EventText.of(request.message()),
                     request.outcome().toString(),
                     request.reason());
         }

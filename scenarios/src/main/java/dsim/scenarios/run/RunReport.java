@@ -210,7 +210,7 @@ public final class RunReport {
 
     /** The reason why a check passed or failed; for a failure also the last relevant event. */
     public static String explanation(Verdict verdict) {
-        return EventText.readable(verdict.explanation())
+        return (Python.quotesProgram(verdict) ? verdict.explanation() : EventText.readable(verdict.explanation()))
                 + verdict.cause()
                         .filter(event ->
                                 !(event.subject() instanceof ProgramObservation.Raised)) // it is the explanation

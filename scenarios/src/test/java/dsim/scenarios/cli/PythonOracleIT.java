@@ -41,8 +41,8 @@ class PythonOracleIT {
                 "values.py",
                 "controls.py",
                 "multicast.py",
-"processes.py",
-"streams.py"
+                "processes.py",
+                "streams.py"
             })
     void printsWhatTheProgramPrintsWithoutIt(String program, @TempDir Path directory) throws Exception {
         PythonLab.assumePython();

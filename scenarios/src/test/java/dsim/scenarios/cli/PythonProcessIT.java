@@ -101,6 +101,14 @@ class PythonProcessIT {
     }
 
     @Test
+    void isQuotedAsItPrints() throws IOException {
+        lab.write("a.py", "print('clock:1 PT5S'); raise ValueError('term:1')");
+
+        lab.run(ALONE + "expect: [{finally: {prints: clock}}]")
+                .assertSays(1, "a printed 'clock:1 PT5S'", "no-exception a raised ValueError: term:1 at a.py:2");
+    }
+
+    @Test
     void dependsOnTheSeedAlone() throws IOException {
         lab.write("a.py", """
                 import secrets, uuid

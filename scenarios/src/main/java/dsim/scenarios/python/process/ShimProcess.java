@@ -28,7 +28,8 @@ final class ShimProcess implements AutoCloseable {
     private static final Splitter WORDS = Splitter.on(' ');
 
     /** The innermost frame of a thread, and a frame outside of libraries, as {@code faulthandler} prints them. */
-    private static final Pattern WAITING = Pattern.compile("first\\):\n.*dsim_shim.* in (_switch|_bootstrap|await_turn)\\b");
+    private static final Pattern WAITING =
+            Pattern.compile("first\\):\n.*dsim_shim.* in (_switch|_bootstrap|await_turn)\\b");
 
     private static final Pattern OWN_FRAME =
             Pattern.compile("File \"(?![^\"]*/(?:dsim_shim|python3[.0-9]*)/)[^\"]*/([^\"/]+)\", line ([0-9]+)");

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import builtins
 import itertools
+import re
 import sys
 import weakref
 from builtins import id as address_of
@@ -23,11 +24,14 @@ _LIBRARY_MODULES = (
     "asyncio.queues",
     "asyncio.protocols",
     "asyncio.selector_events",
+    "concurrent.futures.process",
+    "multiprocessing.process",
+    "multiprocessing.connection",
     "twisted.internet.abstract",
 )
 
-_SENDS_IDS = "/rpyc/"
-"""This package names remote objects by their `id`."""
+_SENDS_IDS = re.compile("/rpyc/|/multiprocessing/managers")
+"""They name remote objects by their `id`."""
 
 _serials = itertools.count(1)
 _numbers: dict[int, tuple[int, object]] = {}
@@ -78,7 +82,7 @@ def _stabilize_module(module: Any) -> None:
 
 def _id(thing: object) -> int:
     caller = sys._getframe(1).f_code.co_filename
-    is_numbered = type(thing).__hash__ is _hash or reports.is_program(caller) or _SENDS_IDS in caller
+    is_numbered = type(thing).__hash__ is _hash or reports.is_program(caller) or _SENDS_IDS.search(caller)
     return _number(thing) if is_numbered else address_of(thing)
 
 
