@@ -19,6 +19,7 @@ public final class Exploration {
     private final Bounds bounds;
     private final Links links;
     private final Tree window;
+    private final Tree nodes;
     private final ScenarioDraft draft;
     private final Scenario base;
     private final Map<Address, Integer> indexes = new LinkedHashMap<>();
@@ -34,6 +35,7 @@ public final class Exploration {
         this.bounds = bounds;
         this.links = new Links(written.network());
         this.window = file.get("chaos").or(() -> file.get("stop")).orElseThrow();
+        this.nodes = file.get("nodes").orElseThrow();
         ScenarioDraft pinned =
                 links.pin(file).with("chaos", "").with("sweep", "").with("measure", "");
         this.draft = countsFromCalm() ? pinned.withDeadlinesFromCalm() : pinned;
@@ -74,6 +76,11 @@ public final class Exploration {
                 branch.deviations().stream().map(deviation -> ScenarioDraft.entry(deviation.entry(), false));
         return draft.withList(
                 "faults", Stream.concat(draft.list("faults").stream(), added).toList());
+    }
+
+    /** An error about the algorithms or programs. */
+    UnexplorableException wrongNodes(String sentence) {
+        return new UnexplorableException(nodes, sentence);
     }
 
     /** An error about the line that determines the window. */

@@ -91,9 +91,10 @@ public final class Search {
      *
      * @param bound the most deviations of a run
      * @param progress receives the current level as it grows
-     * @throws UnexplorableException if the base run offers no deviation, or too many
+     * @throws UnexplorableException if the base run offers no deviation or too many, or does not repeat
      */
     public Result run(int bound, int jobs, Consumer<Level> progress) {
+        requireRepeatable();
         List<Level> levels = new ArrayList<>();
         do {
             level = new Level(levels.size(), 0, 0, 0);
@@ -105,6 +106,17 @@ public final class Search {
                     + exploration.bounds().kinds() + ". Change this line, --window or --faults.");
         }
         return new Result(seeds, ImmutableList.copyOf(levels), goesOn(), found);
+    }
+
+    /** A deviation is placed in the run of its parent, so that run has to be the same each time. */
+    private void requireRepeatable() {
+        Branch base = exploration.root(seeds.get(0));
+        Optional<String> first = evaluate(base, new StopCheck()).map(RunResult::digest);
+        Optional<String> second = evaluate(base, new StopCheck()).map(RunResult::digest);
+        if (second.isPresent() && !second.equals(first)) {
+            throw exploration.wrongNodes("two runs with the same seed differ. Remove static state, real clocks and"
+                    + " unseeded random numbers from the code of these nodes.");
+        }
     }
 
     private boolean goesOn() {

@@ -1,6 +1,7 @@
 package dsim.scenarios.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,11 +69,27 @@ class SearchTest {
         }
     }
 
+    private record Counter(GroupContext<Config> group, Context<Note, NoTimer> context) implements Actor<Note, NoTimer> {
+
+        private static final AtomicInteger STARTS = new AtomicInteger();
+
+        @Override
+        public void onStart() {
+            context.send(group.nodes().get(0), new Note(STARTS.incrementAndGet()));
+        }
+
+        @Override
+        public void onMessage(Address from, Note note) {}
+    }
+
     private static final ScenarioReader READER =
             new ScenarioReader(AlgorithmRegistry.of(ImmutableList.<Algorithm<?, ?, ?>>builder()
                     .addAll(AlgorithmRegistry.ofClassPath().algorithms())
                     .add(Algorithm.named("notes", Config.class, Note.class, Writer::new)
                             .summary("sends notes")
+                            .build())
+                    .add(Algorithm.<Config, Note, NoTimer>named("counter", Config.class, Note.class, Counter::new)
+                            .summary("remembers earlier runs")
                             .build())
                     .build()));
 
@@ -147,6 +165,15 @@ class SearchTest {
         String yaml = scenario("run: notes, count: 2, params: {last: " + messages + "}");
 
         assertEquals((2L << messages) - 1, total(exploration(yaml, false, Kind.LATE, Kind.LOSS)));
+    }
+
+    @Test
+    void refusesAnAlgorithmWhoseRunsDoNotRepeat() {
+        Exploration exploration = exploration(scenario("run: counter, count: 2"), false, Kind.LATE);
+
+        UnexplorableException refusal = assertThrows(UnexplorableException.class, () -> runs(exploration));
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains("two runs with the same seed differ"));
     }
 
     @Test
