@@ -1,15 +1,15 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dsim.scenarios.python.process.Interpreter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -217,9 +217,13 @@ class PythonProcessIT {
         dsim.destroyForcibly();
 
         assertEquals(3, serverNodeAndChild.size());
-        for (ProcessHandle process : serverNodeAndChild) {
-            assertFalse(process.onExit().get(30, TimeUnit.SECONDS).isAlive());
-        }
+        // Where nobody reaps an orphan, it counts as alive, but has no command any more.
+        assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
+            while (serverNodeAndChild.stream()
+                    .anyMatch(process -> process.info().command().isPresent())) {
+                Thread.sleep(10);
+            }
+        });
     }
 
     @ParameterizedTest
