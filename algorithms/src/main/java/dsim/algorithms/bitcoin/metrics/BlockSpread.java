@@ -1,7 +1,8 @@
 package dsim.algorithms.bitcoin.metrics;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.client.ClientObservation.Submitting;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -28,6 +30,8 @@ public final class BlockSpread implements TraceSink {
     private final Map<String, Map<Hash256, Hash256>> contents = new LinkedHashMap<>();
     private final Map<Hash256, Map<String, Integer>> hops = new LinkedHashMap<>();
     private final Set<String> everTampered = new LinkedHashSet<>();
+    private final Set<String> nowTampered = new LinkedHashSet<>();
+    private final Multiset<Hash256> tipCounts = LinkedHashMultiset.create();
     private long relayed;
     private int hopsMax;
 
@@ -35,7 +39,8 @@ public final class BlockSpread implements TraceSink {
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.CRASH) {
             added.remove(event.node().host());
-            tips.remove(event.node().host());
+            nowTampered.remove(event.node().host());
+            Optional.ofNullable(tips.remove(event.node().host())).ifPresent(tipCounts::remove);
         } else if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             on(event.node(), event.subject());
         }
@@ -44,7 +49,9 @@ public final class BlockSpread implements TraceSink {
     private void on(Address at, Object fact) {
         String node = at.host();
         if (fact instanceof Submitting shows && shows.isTampered()) {
-            tampered.add(shows.content());
+            if (tampered.add(shows.content())) {
+                added.forEach(this::inspect);
+            }
         } else if (fact instanceof SideBlockStored kept) {
             remember(node, kept.hash(), kept.content());
         } else if (fact instanceof BlockAccepted took) {
@@ -58,7 +65,8 @@ public final class BlockSpread implements TraceSink {
 
     private void took(String node, BlockAccepted took) {
         remember(node, took.hash(), took.content());
-        tips.put(node, took.hash());
+        Optional.ofNullable(tips.put(node, took.hash())).ifPresent(tipCounts::remove);
+        tipCounts.add(took.hash());
         List<Hash256> chain = added.computeIfAbsent(node, each -> new ArrayList<>());
         for (int i = 0; i < took.abandoned() && !chain.isEmpty(); i++) {
             chain.remove(chain.size() - 1);
@@ -66,6 +74,7 @@ public final class BlockSpread implements TraceSink {
         took.joined()
                 .forEach(hash ->
                         chain.add(contents.getOrDefault(node, ImmutableMap.of()).getOrDefault(hash, hash)));
+        inspect(node, chain);
         if (tampered.contains(took.content())) {
             everTampered.add(node);
         }
@@ -77,6 +86,14 @@ public final class BlockSpread implements TraceSink {
         int hop = before == null ? 0 : before + 1;
         way.putIfAbsent(node, hop);
         hopsMax = Math.max(hopsMax, hop);
+    }
+
+    private void inspect(String node, List<Hash256> chain) {
+        if (chain.stream().anyMatch(tampered::contains)) {
+            nowTampered.add(node);
+        } else {
+            nowTampered.remove(node);
+        }
     }
 
     /** How often a node accepted a block as new tip from another node. */
@@ -95,21 +112,19 @@ public final class BlockSpread implements TraceSink {
     }
 
     /** Nodes whose best chain contains a tampered block now. */
-    public List<String> tampered() {
-        return added.entrySet().stream()
-                .filter(chain -> chain.getValue().stream().anyMatch(tampered::contains))
-                .map(Map.Entry::getKey)
-                .toList();
+    public Set<String> tampered() {
+        return nowTampered;
     }
 
     /** The number of distinct tips among nodes that have accepted a block. */
     public int tipCount() {
-        return ImmutableSet.copyOf(tips.values()).size();
+        return tipCounts.elementSet().size();
     }
 
     /** Describes {@link #tampered}. */
     public String tamperedText() {
-        List<String> nodes = tampered();
+        List<String> nodes =
+                added.keySet().stream().filter(nowTampered::contains).toList();
         return switch (nodes.size()) {
             case 0 -> "no best chain contains a tampered block";
             case 1 -> nodes.get(0) + " has a tampered block on its best chain";
