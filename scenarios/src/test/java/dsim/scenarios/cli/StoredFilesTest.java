@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.Hashing;
 import dsim.scenarios.cli.console.ExitCode;
@@ -73,6 +74,14 @@ class StoredFilesTest {
                         "election.count.elections 5 5",
                         "messages.by-type.Ok 4 4",
                         "all 96 events of the log recur");
+    }
+
+    @Test
+    void areNotComparedByValuesThatTheyLack() {
+        String report = shell.run("replay", FIRST + "/three").out();
+
+        assertTrue(report.contains("messages.sent"), report);
+        assertFalse(report.contains("messages.in-flight"), report);
     }
 
     @ParameterizedTest

@@ -45,16 +45,18 @@ public record Divergence(Origin origin, String digest, Optional<Results> stored,
                 Facts.of("", "", Facts.fact("why", why()), new Facts.Fact("reproducedBy", "reproduced by", origin)),
                 table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
                 table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
-                table(now, "comparedFaults", "Faults", key -> key.field().equals(Results.FAULTS)),
+                table(now, "comparedFaults", "Faults", key -> isCompared(key, Results.FAULTS)),
                 metrics());
     }
 
     Table metrics() {
-        return table(
-                Results.of(again),
-                "comparedMetrics",
-                "Metrics",
-                key -> key.field().equals(Results.METRICS));
+        return table(Results.of(again), "comparedMetrics", "Metrics", key -> isCompared(key, Results.METRICS));
+    }
+
+    /** Values that releases have added since the record was written are left out. */
+    private boolean isCompared(Results.Key key, String field) {
+        return key.field().equals(field)
+                && stored.map(results -> results.values().containsKey(key)).orElse(true);
     }
 
     private Table table(Results now, String name, String title, Predicate<Results.Key> isShown) {
