@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.console;
 
+import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.run.RunReport;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -18,6 +19,11 @@ public final class Progress implements TraceSink, AutoCloseable {
     public Progress(Console console) {
         this.console = console;
         this.line = new StatusLine(console, Duration.ofMillis(500));
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return console.isWatched() ? ALL_KINDS : ImmutableSet.of();
     }
 
     @Override
