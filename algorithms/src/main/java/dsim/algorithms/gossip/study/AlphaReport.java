@@ -189,7 +189,6 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 .numbers(
                         "", "LR exp", number(study -> study.tail().exponential().z(), 1))
                 .numbers("", "LR ln", number(study -> study.tail().logNormal().z(), 1))
-                .words("", "finding", fit -> words(fit.study().orElseThrow().finding()))
                 .build();
     }
 
