@@ -1,6 +1,7 @@
 package dsim.codec;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -11,18 +12,12 @@ import java.util.Arrays;
 public final class ByteSource {
 
     private final byte[] bytes;
-
-    /** Reads numbers from {@link #bytes}. */
-    private final ByteBuffer numbers;
-
     private final int start;
     private final int end;
     private int at;
-    private final ByteSink rewritten = new ByteSink();
 
     private ByteSource(byte[] bytes, int start, int end) {
         this.bytes = bytes;
-        this.numbers = ByteBuffer.wrap(bytes);
         this.start = start;
         this.end = end;
         this.at = start;
@@ -61,17 +56,25 @@ public final class ByteSource {
 
     /** Reads 16 bits. */
     public short takeShort() throws MalformedMessageException {
-        return numbers.getShort(take(Short.BYTES));
+        return (short) takeNumber(Short.BYTES);
     }
 
     /** Reads 32 bits. */
     public int takeInt() throws MalformedMessageException {
-        return numbers.getInt(take(Integer.BYTES));
+        return (int) takeNumber(Integer.BYTES);
     }
 
     /** Reads 64 bits. */
     public long takeLong() throws MalformedMessageException {
-        return numbers.getLong(take(Long.BYTES));
+        return takeNumber(Long.BYTES);
+    }
+
+    private long takeNumber(int size) throws MalformedMessageException {
+        long number = 0;
+        for (int i = take(size); i < at; i++) {
+            number = number << Byte.SIZE | Byte.toUnsignedLong(bytes[i]);
+        }
+        return number;
     }
 
     /** Reads a number written by {@link ByteSink#putVarint}. */
@@ -110,6 +113,11 @@ public final class ByteSource {
         return Arrays.copyOfRange(bytes, from, from + count);
     }
 
+    /** Reads some bytes as UTF-8. */
+    String takeText(int count) throws MalformedMessageException {
+        return new String(bytes, take(count), count, StandardCharsets.UTF_8);
+    }
+
     /** Checks that no bytes are left. */
     public void end() throws MalformedMessageException {
         if (at < end) {
@@ -118,7 +126,7 @@ public final class ByteSource {
     }
 
     /** Checks that the bytes read since a position are the encoding that the schema writes for the value. */
-    void requireCanonical(int from, Schema schema, Object value) throws MalformedMessageException {
+    void requireCanonical(int from, Schema schema, Object value, ByteSink rewritten) throws MalformedMessageException {
         rewritten.clear();
         try {
             schema.write(value, rewritten);

@@ -189,8 +189,9 @@ public final class RecordTransport<M> implements Transport<M> {
                         "another protocol or version: its id is " + hex.toHexDigits(received) + ", that of "
                                 + messages.getSimpleName() + " is " + hex.toHexDigits(protocolId));
             }
-            Address from = (Address) ADDRESS.read(frame);
-            M message = messages.cast(schema.read(frame));
+            ByteSink buffer = new ByteSink();
+            Address from = (Address) ADDRESS.read(frame, buffer);
+            M message = messages.cast(schema.read(frame, buffer));
             frame.end();
             return new Decoded<>(Optional.of(from), message);
         }

@@ -78,9 +78,14 @@ public abstract class Schema {
      * @throws MalformedMessageException if the bytes are not the encoding of a value, or incomplete
      */
     public final Object read(ByteSource in) throws MalformedMessageException {
+        return read(in, new ByteSink());
+    }
+
+    /** Reads a value, and overwrites a buffer to check its encoding. */
+    final Object read(ByteSource in, ByteSink buffer) throws MalformedMessageException {
         int from = in.position();
         Object value = parse(in);
-        in.requireCanonical(from, this, value);
+        in.requireCanonical(from, this, value, buffer);
         return value;
     }
 

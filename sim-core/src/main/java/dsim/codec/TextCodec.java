@@ -51,6 +51,6 @@ final class TextCodec extends Schema {
 
     @Override
     Object parse(ByteSource in) throws MalformedMessageException {
-        return new String(in.takeBytes(in.takeCount(1)), StandardCharsets.UTF_8);
+        return in.takeText(in.takeCount(1));
     }
 }

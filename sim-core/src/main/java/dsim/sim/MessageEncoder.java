@@ -1,8 +1,6 @@
 package dsim.sim;
 
-import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Table;
 import com.google.common.primitives.Bytes;
 import dsim.actor.Address;
 import dsim.codec.ByteSink;
@@ -63,9 +61,7 @@ final class MessageEncoder {
     private final boolean isBypassed;
     private final int maxFrameBytes;
 
-    /** By the index of the node, and its peer. */
-    private final Table<Integer, Address, Side> sides = HashBasedTable.create();
-
+    private final PeerMaps<Side> sides = new PeerMaps<>();
     private final ByteSink sink = new ByteSink();
 
     /** The last message whose size was computed, its sender, and the result: a broadcast sends one message to many nodes. */
@@ -170,7 +166,7 @@ final class MessageEncoder {
 
     /** The message that the end of a stream completes, if any; or {@link #MALFORMED}. */
     Optional<Object> decodeLast(SimNode node, Address from) {
-        Side side = sides.get(node.index, from);
+        Side side = sides.of(node).get(from);
         if (side == null) {
             return Optional.empty();
         }
@@ -182,21 +178,21 @@ final class MessageEncoder {
     }
 
     private Side side(SimNode node, Address peer) {
-        Side side = sides.get(node.index, peer);
+        Side side = sides.of(node).get(peer);
         if (side == null) {
             side = new Side(node);
-            sides.put(node.index, peer, side);
+            sides.of(node).put(peer, side);
         }
         return side;
     }
 
     /** Removes the state of a connection that has ended. */
     void forget(SimNode node, Address peer) {
-        sides.remove(node.index, peer);
+        sides.of(node).remove(peer);
     }
 
     /** Removes the state of all connections of a node. */
     void forget(SimNode node) {
-        sides.rowMap().remove(node.index);
+        sides.remove(node);
     }
 }

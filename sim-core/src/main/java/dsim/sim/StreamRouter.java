@@ -39,7 +39,7 @@ final class StreamRouter implements Router {
     private final MessageEncoder encoder;
     private final TraceDispatcher trace;
     private final DeliveryTimes times = new DeliveryTimes();
-    private final Map<Integer, Map<Address, StreamEndpoint>> endpoints = new LinkedHashMap<>();
+    private final PeerMaps<StreamEndpoint> endpoints = new PeerMaps<>();
     private final Map<Integer, Integer> ephemeralPorts = new LinkedHashMap<>();
 
     StreamRouter(
@@ -57,15 +57,11 @@ final class StreamRouter implements Router {
         this.trace = trace;
     }
 
-    private Map<Address, StreamEndpoint> endpointsOf(SimNode node) {
-        return endpoints.computeIfAbsent(node.index, index -> new LinkedHashMap<>());
-    }
-
     // ---- sending
 
     @Override
     public void send(SimNode node, Address to, Object message) {
-        StreamEndpoint endpoint = endpointsOf(node).get(to);
+        StreamEndpoint endpoint = endpoints.of(node).get(to);
         int receiver = endpoint == null ? nodes.indexOf(to) : indexOfPeer(endpoint);
         long id = ids.next(node, to, receiver);
         int size = encoder.size(node, message);
@@ -88,14 +84,14 @@ final class StreamRouter implements Router {
 
     private StreamEndpoint connect(SimNode node, Address to, int receiver, long id) {
         StreamEndpoint endpoint = new StreamEndpoint(node, to, to);
-        endpointsOf(node).put(to, endpoint);
+        endpoints.of(node).put(to, endpoint);
         transmit(new Segment(Segment.Type.SYN, endpoint, receiver, 0, to, ~id, HEADER_BYTES));
         return endpoint;
     }
 
     @Override
     public void close(SimNode node, Address peer) {
-        StreamEndpoint endpoint = endpointsOf(node).get(peer);
+        StreamEndpoint endpoint = endpoints.of(node).get(peer);
         if (endpoint != null) {
             trace.emit(Kind.CLOSE, scheduler.now(), node.address, peer);
             forget(endpoint);
@@ -108,8 +104,8 @@ final class StreamRouter implements Router {
     @Override
     public void onCrash(SimNode node) {
         encoder.forget(node);
-        List<StreamEndpoint> all = new ArrayList<>(endpointsOf(node).values());
-        endpoints.remove(node.index);
+        List<StreamEndpoint> all = new ArrayList<>(endpoints.of(node).values());
+        endpoints.remove(node);
         for (StreamEndpoint endpoint : all) {
             endpoint.hasEnded = true;
             loseBuffered(endpoint, DisconnectReason.RESET);
@@ -127,7 +123,7 @@ final class StreamRouter implements Router {
     }
 
     private void forget(StreamEndpoint endpoint) {
-        endpointsOf(endpoint.node).remove(endpoint.key, endpoint);
+        endpoints.of(endpoint.node).remove(endpoint.key, endpoint);
         encoder.forget(endpoint.node, endpoint.peer);
     }
 
@@ -253,12 +249,12 @@ final class StreamRouter implements Router {
         }
         Address socket = Address.of(from.node.address.host(), ephemeralPort(from.node));
         Address peer = node.transport().carriesSender() ? from.node.address : socket;
-        boolean isTaken = endpointsOf(node).containsKey(peer);
+        boolean isTaken = endpoints.of(node).containsKey(peer);
         StreamEndpoint endpoint = new StreamEndpoint(node, peer, isTaken ? socket : peer);
         endpoint.isOpen = true;
         endpoint.other = from;
         from.other = endpoint;
-        endpointsOf(node).put(endpoint.key, endpoint);
+        endpoints.of(node).put(endpoint.key, endpoint);
         transmit(control(Segment.Type.SYN_ACK, endpoint));
     }
 
