@@ -84,7 +84,9 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
                                                 .distinct()
                                                 .count()
                                         == table.sample().size());
-        if (named.size() == 1 && !mayBeCounted) {
+        if (numbers.size() == 1 && mayCountTheIndex(table, numbers.get(0))) {
+            return table.only(List.of(0, numbers.get(0)), "the values", ADVICE);
+        } else if (named.size() == 1 && !mayBeCounted) {
             return named.get(0);
         } else if (table.separator() == Separator.NONE) {
             return 0;
@@ -95,6 +97,24 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
                     "only " + Cells.shown(table.name(numbers.get(0))) + " has plain numbers: " + ADVICE);
         }
         return table.only(numbers, "the numbers", ADVICE);
+    }
+
+    /** Whether a table looks like {@code value_counts()} of pandas: its index has gaps, and the numbers descend or are named counts. */
+    private static boolean mayCountTheIndex(TextTable table, int column) {
+        List<TableRow> rows = table.sample();
+        if (!table.isIndex(0)
+                || rows.size() < 4
+                || !rows.stream().allMatch(row -> Cells.isDigits(row.cell(0)) && Cells.isDigits(row.cell(column)))) {
+            return false;
+        }
+        boolean areCounts = table.columnsNamed(COUNTS).contains(column)
+                || Comparators.isInOrder(rows, byNumber(column).reversed());
+        return areCounts
+                && Double.parseDouble(Collections.max(rows, byNumber(0)).cell(0)) > Iterables.size(table.raggedRows());
+    }
+
+    private static Comparator<TableRow> byNumber(int column) {
+        return Comparator.comparingDouble(row -> Double.parseDouble(row.cell(column)));
     }
 
     private static NumberColumns counted(TextTable table, Optional<Integer> given, List<Integer> numbers) {
@@ -128,8 +148,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
         return rows.size() > 3
                 && rows.stream().map(row -> row.cell(value)).distinct().count() < rows.size()
                 && rows.stream().allMatch(row -> Cells.isDigits(row.cell(count)))
-                && Comparators.isInStrictOrder(
-                        rows, Comparator.comparingDouble(row -> Double.parseDouble(row.cell(count))));
+                && Comparators.isInStrictOrder(rows, byNumber(count));
     }
 
     /** The columns that are read; none if all cells are. */

@@ -1,5 +1,6 @@
 package dsim.reports.table;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -109,6 +110,8 @@ class NumberSampleTest {
                 "1,5 2,5 3,5 | --column",
                 "1: 50~2: 20~3: 7 | --counts",
                 "degree,count~1,50~2,20 | --counts",
+                ",degree~2,50~3,20~4,7~9,1 | --counts",
+                ",count~2,20~3,50~4,7~9,1 | --counts",
                 "peer,degree~1,3~2,1,234~3,4 | put quotes",
             })
     void refusesToGuess(String text, String advice) {
@@ -116,6 +119,15 @@ class NumberSampleTest {
                 assertThrows(TableException.class, () -> read(text, null), text).getMessage();
 
         assertTrue(message.startsWith("line ") && message.contains(advice), message);
+    }
+
+    @Test
+    void takesSortedRowsOfPandasForValues() {
+        String text = ",degree\n2,50\n0,20\n3,7\n1,1\n";
+
+        NumberColumns columns = NumberColumns.find(text, Optional.empty(), false, Optional.empty());
+
+        assertArrayEquals(new double[] {50, 20, 7, 1}, new NumberSample(columns, true).values());
     }
 
     @ParameterizedTest
