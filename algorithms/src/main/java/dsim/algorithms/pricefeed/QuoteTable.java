@@ -31,15 +31,16 @@ public final class QuoteTable {
     private static final String QUOTE = "(quote|to)(currency|ccy)?";
     private static final String PRICE = "price|(exchange)?rate";
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
+    private static final Pattern PAIR = Pattern.compile("[A-Z]{3}/[A-Z]{3}");
     private static final TableKind KIND = new TableKind(
             row -> row.filled() > 1
-                    && row.has(QuoteTable::isCode)
+                    && (row.has(QuoteTable::isCode) || row.has(QuoteTable::isPair))
                     && (row.has(Cells::isNumber) || row.count(QuoteTable::isCode) > 1),
             String.join("|", TIME, BASE, QUOTE, PRICE));
     private static final ImmutableMap<String, Long> MICROS =
             ImmutableMap.of("us", 1L, "ms", 1_000L, "s", 1_000_000L, "min", 60_000_000L, "h", 3_600_000_000L);
 
-    /** The columns of a quote; the time is -1 if there is none. */
+    /** The columns of a quote; the time is -1 if there is none. Base and quote are the same column if it has pairs. */
     private record Columns(int time, int base, int quote, int price) {}
 
     private final TextTable table;
@@ -80,15 +81,24 @@ public final class QuoteTable {
     public String summary() {
         List<Integer> columns = named.map(at -> List.of(at.time(), at.base(), at.quote(), at.price()))
                 .orElse(List.of());
-        return table.summary(columns.stream().filter(column -> column >= 0).toList(), rows.size());
+        return table.summary(
+                columns.stream().filter(column -> column >= 0).distinct().toList(), rows.size());
     }
 
     private static boolean isCode(String cell) {
         return CODE.matcher(cell).matches();
     }
 
+    private static boolean isPair(String cell) {
+        return PAIR.matcher(cell).matches();
+    }
+
     private static Optional<Columns> named(TextTable table) {
         List<Integer> codes = table.columnsOf(QuoteTable::isCode);
+        List<Integer> pairs = table.columnsOf(QuoteTable::isPair);
+        if (codes.isEmpty() && pairs.size() == 1) {
+            return Optional.of(beside(table, pairs.get(0), pairs.get(0)));
+        }
         if (table.columnsNamed(BASE).isEmpty() && table.columnsNamed(QUOTE).isEmpty()) {
             boolean isUsual =
                     codes.equals(List.of(1, 2)) && !Cells.key(table.name(0)).matches(INDEX + "|" + PRICE);
@@ -107,9 +117,14 @@ public final class QuoteTable {
                 QUOTE,
                 "quote",
                 pair.stream().filter(column -> column != base).toList());
+        return Optional.of(beside(table, base, quote));
+    }
+
+    /** Finds time and price beside the currencies. */
+    private static Columns beside(TextTable table, int base, int quote) {
         int price = column(table, PRICE, "price", without(table, table.columnsOf(Cells::isNumber), TIME + "|" + INDEX));
         if (!table.columnsNamed(TIME).isEmpty()) {
-            return Optional.of(new Columns(column(table, TIME, "time", List.of()), base, quote, price));
+            return new Columns(column(table, TIME, "time", List.of()), base, quote, price);
         }
         for (int other : table.columnsOf(cell -> !Cells.amount(cell).isEmpty())) {
             String name = Cells.key(table.name(other));
@@ -121,7 +136,7 @@ public final class QuoteTable {
                                 + " may be the time or a further column: name it 'time', or remove it");
             }
         }
-        return Optional.of(new Columns(-1, base, quote, price));
+        return new Columns(-1, base, quote, price);
     }
 
     /** The column with the usual name, with another known name, or else the only one whose cells fit. */
@@ -133,7 +148,7 @@ public final class QuoteTable {
 
     private static List<Integer> without(TextTable table, List<Integer> columns, String names) {
         return columns.stream()
-                .filter(column -> !Cells.key(table.name(column)).matches(names))
+                .filter(column -> !table.columnsNamed(names).contains(column))
                 .toList();
     }
 
@@ -151,8 +166,9 @@ public final class QuoteTable {
 
     private Quote quote(TableRow row, Columns at) {
         long micros = at.time() < 0 ? 0 : micros(row, at.time());
-        Currency base = currency(row, at.base());
-        Currency in = currency(row, at.quote());
+        boolean isPaired = at.base() == at.quote() && isPair(row.cell(at.base()));
+        Currency base = isPaired ? Currency.of(row.cell(at.base()).substring(0, 3)) : currency(row, at.base());
+        Currency in = isPaired ? Currency.of(row.cell(at.quote()).substring(4)) : currency(row, at.quote());
         if (base.equals(in)) {
             throw table.mistake(row, at.quote(), "a quote needs two different currencies, not " + base + " and " + in);
         }

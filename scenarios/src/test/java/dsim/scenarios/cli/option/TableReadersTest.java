@@ -143,6 +143,7 @@ class TableReadersTest {
                 "0 EUR USD 1,1~0,3  USD KRW 1350,5",
                 "time base quote price~1 0 EUR USD 1.1~2 0.3 USD KRW 1350.5",
                 "EUR,USD,1.1~300ms,USD,KRW,1350.5",
+                "Time;Pair;Rate~0;EUR/USD;1,1~0,3;USD/KRW;1350,5",
             })
     void readsPrices(String text) {
         assertEquals(
