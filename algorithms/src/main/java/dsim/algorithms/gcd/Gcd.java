@@ -126,7 +126,7 @@ public final class Gcd implements AlgorithmProvider {
                 .observedTheory(GcdTheory::of)
                 .narrator(GcdNarration::ofElections)
                 .revision(
-                        2,
+                        3,
                         "an election ends when all members follow another program",
                         "election.count",
                         "election.duration")
