@@ -60,6 +60,11 @@ final class ScenarioTree {
                     other.place(), "expected a scenario with keys such as 'seed: 42', found " + other.noun()));
             return Optional.empty();
         }
+        if (mapping.text("digest").isPresent() && mapping.text("definition").isPresent()) {
+            diagnostics.problem(
+                    mapping.valuePlace("digest"), "this is the record of a run, not a scenario: use 'dsim replay'");
+            return Optional.empty();
+        }
         Optional<String> later = mapping.text("format")
                 .filter(format -> format.matches("[0-9]{1,9}") && Integer.parseInt(format) > Scenario.FORMAT);
         if (later.isPresent()) { // its other keys may be unknown here, and are no mistakes

@@ -62,6 +62,12 @@ class StoredFilesTest {
         shell.run("replay", SECOND + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST + "/three", SECOND + "/three", "now"})
+    void areNotTakenForScenarios(String record) {
+        shell.run("run", record + "/run.json").assertSays(ExitCode.USAGE, "the record of a run, not a scenario");
+    }
+
     @Test
     void ofTheFirstReleaseStandBesideANewRun() {
         shell.run("replay", FIRST + "/three")
