@@ -35,6 +35,7 @@ class StoredFilesTest {
 
     private static final String FIRST = "d5c1349";
     private static final String SECOND = "f74f4d45";
+    private static final String THIRD = "0.2.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -45,7 +46,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND)) {
+        for (String release : List.of(FIRST, SECOND, THIRD)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -60,6 +61,19 @@ class StoredFilesTest {
     @ValueSource(strings = {"three", "three/events.jsonl", "dropped-bytes", "pair.rec", "gcd-seven-join.rec"})
     void ofTheSecondReleaseReplayAsIdentical(String name) {
         shell.run("replay", SECOND + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"three", "pair.rec", "chord-paper-ring", "raft-bug-stale-read", "bully-announcements-cross"})
+    void ofTheThirdReleaseReplayAsIdentical(String name) {
+        shell.run("replay", THIRD + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheThirdReleaseIncludeAJournalThatOpens() {
+        shell.run("replay", THIRD + "/journal.jsonl")
+                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.2.0", "3 PASS 99");
     }
 
     @ParameterizedTest
