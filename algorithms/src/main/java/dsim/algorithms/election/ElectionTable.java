@@ -13,7 +13,7 @@ import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** A table of the elections of a run, as {@link ElectionHistory} tells them apart. */
+/** A table of the elections of a run, as {@link ElectionHistory} separates them. */
 final class ElectionTable implements ReportObserver {
     private final ElectionHistory history;
     private final ImmutableSet<String> kinds;

@@ -135,7 +135,7 @@ public final class Gcd implements AlgorithmProvider {
                         "Joins a group at its Group Coordinator Daemon and takes part in elections (lab 2)",
                         mode -> mode.options(LiveBully.Options.class)
                                 .scenario(LiveBully.Options::scenario)
-                                .byDefault("tell-latecomers", "true")
+                                .byDefault("inform-latecomers", "true")
                                 .announcingAddress()
                                 .observer(request ->
                                         new LiveBully(request.options().gcd())))

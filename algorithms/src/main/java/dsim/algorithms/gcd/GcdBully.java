@@ -97,7 +97,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private final Set<ProcessId> silent = new LinkedHashSet<>();
 
     /** The members that this one knew when it last announced itself. */
-    private ImmutableSet<ProcessId> told = ImmutableSet.of();
+    private ImmutableSet<ProcessId> informed = ImmutableSet.of();
 
     /** Probes that the leader has not answered since it was last known to be alive. */
     private int unansweredProbes;
@@ -200,12 +200,12 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         }
     }
 
-    /** A member that has joined since this one announced itself would wait for the announcement in vain. */
+    /** A member that has joined since this one announced itself would never get the announcement. */
     private boolean hasLatecomer(Election election) {
-        return config.tellLatecomers()
+        return config.informLatecomers()
                 && leader.isSelf()
                 && (members.isUnknown(election.from())
-                        || !told.containsAll(members.others().keySet()));
+                        || !informed.containsAll(members.others().keySet()));
     }
 
     private void onOk() {
@@ -379,7 +379,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         stopAsking();
         leader.accept(self);
         peers.sendCoordinator();
-        told = ImmutableSet.copyOf(members.others().keySet());
+        informed = ImmutableSet.copyOf(members.others().keySet());
         timer.set(Timer.GRACE_PERIOD, config.answerWithin());
     }
 

@@ -42,10 +42,10 @@ public record GcdBullyConfig(
         double unheard,
 
         @Param(
-                value = "a new leader elects again at once for a member that it has not told",
+                value = "a new leader elects again at once for a member that it has not informed",
                 byDefault = "false",
                 hidden = true)
-        boolean tellLatecomers,
+        boolean informLatecomers,
 
         MessageFormat format) {
 

@@ -49,7 +49,7 @@ record LiveServer(
                     .append(bots)
                     .append(", start: {every: 200ms}, identity: ")
                     .append(LiveBully.ANY_IDENTITY)
-                    .append(", params: {tell-latecomers: true}}\n");
+                    .append(", params: {inform-latecomers: true}}\n");
         }
         return "nodes:\n  gcd: {run: gcd, params: {hosts: local, listed: " + listed.build() + "}}\n" + nodes;
     }
