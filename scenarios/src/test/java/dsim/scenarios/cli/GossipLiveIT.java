@@ -69,7 +69,8 @@ class GossipLiveIT {
             seeds.stop();
             elsewhere.join();
             assertAll(
-                    () -> assertEquals("dsim: read seeds.txt: 3 rows, none left out\n", said.err()),
+                    () -> assertEquals(
+                            "dsim: read seeds.txt: 3 rows, none left out; 1 line skipped as comments\n", said.err()),
                     () -> assertEquals(ExitCode.OK, said.exitCode(), said.out()),
                     () -> assertTrue(said.out().contains("peer4 has joined with 2 neighbours"), said.out()),
                     () -> assertTrue(said.out().contains(" 4 (peers 4, "), said.out()),
