@@ -114,7 +114,7 @@ public final class Gcd implements AlgorithmProvider {
                         GroupMessage.class,
                         group -> GcdBully.factory(identities(group), group.config()))
                 .summary("leader election by Bully among members of a GCD's group (lab 2 of CPSC 5520)")
-                .revision(2, "a leader without probes that answers an election is followed again")
+                .revision(2, "a leader that has missed a probe is followed when it wins again")
                 .assumes(
                         "answers arrive within answer-within, and all members have the same order; otherwise two may lead")
                 .assumes("the GCD does not restart while members join: it forgets the earlier ones")
