@@ -82,6 +82,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .client()
                 .assumes("the server is up and no datagram is lost: a client asks once")
                 .revision(2, "a restarted client counts once", "answered")
+                .revision(3, "a client stops reading an answer above 65,536 characters")
                 .requests(TextRequests::new)
                 .check("answered", "every client has an answer", run -> new Answers())
                 .narrator(SENTENCES)
