@@ -299,14 +299,8 @@ class GcdBullyTest {
     /** The true leader was not the one that this member took for it. */
     @Test
     void followsAnotherListedMemberWhenTheFirstAnswersNoProbe() {
-        GcdBully member = started(IdOrder.LARGEST);
         ImmutableMap<ProcessId, Address> four = ImmutableMap.of(LOW, at(1), MIDDLE, at(4), HIGH, at(3), SELF, at(2));
-        member.onMessage(GCD, new Members(four));
-        member.onMessage(CALLER, announcedWithoutName(four));
-        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
-        member.onTimer(context.runOut(Timer.NEXT_PROBE));
-        member.onTimer(context.runOut(Timer.PROBE_TIMEOUT));
-        member.onMessage(GCD, new Members(four));
+        GcdBully member = afterAnUnansweredProbe(four);
         context.take();
 
         member.onMessage(CALLER, announcedWithoutName(four));
@@ -316,20 +310,25 @@ class GcdBullyTest {
 
     @Test
     void followsALeaderWithoutProbesAgainWhenItAnswersTheElection() {
-        GcdBully member = started(IdOrder.LARGEST);
         ImmutableMap<ProcessId, Address> four = ImmutableMap.of(LOW, at(1), MIDDLE, at(4), HIGH, at(3), SELF, at(2));
-        member.onMessage(GCD, new Members(four));
-        member.onMessage(CALLER, announcedWithoutName(four));
-        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
-        member.onTimer(context.runOut(Timer.NEXT_PROBE));
-        member.onTimer(context.runOut(Timer.PROBE_TIMEOUT));
-        member.onMessage(GCD, new Members(four));
+        GcdBully member = afterAnUnansweredProbe(four);
         member.onMessage(at(3), new Ok(Optional.empty(), ImmutableMap.of(), Optional.empty()));
         context.take();
 
         member.onMessage(CALLER, announcedWithoutName(four));
 
         assertEquals(ImmutableList.of(new AcceptedLeader(HIGH)), noted());
+    }
+
+    private GcdBully afterAnUnansweredProbe(ImmutableMap<ProcessId, Address> listed) {
+        GcdBully member = started(IdOrder.LARGEST);
+        member.onMessage(GCD, new Members(listed));
+        member.onMessage(CALLER, announcedWithoutName(listed));
+        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
+        member.onTimer(context.runOut(Timer.NEXT_PROBE));
+        member.onTimer(context.runOut(Timer.PROBE_TIMEOUT));
+        member.onMessage(GCD, new Members(listed));
+        return member;
     }
 
     private static Coordinator announcedWithoutName(ImmutableMap<ProcessId, Address> listed) {
