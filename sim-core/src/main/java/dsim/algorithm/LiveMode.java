@@ -282,8 +282,8 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         }
 
         /**
-         * For nodes that tell others where they listen. Nobody can connect to {@code 0.0.0.0}, so it stands for the interface towards
-         * the remote endpoint.
+         * For nodes that announce where they listen. Peers cannot connect to {@code 0.0.0.0}, so it is replaced by the interface
+         * towards the remote endpoint.
          */
         public Builder<C, M, O> announcingAddress() {
             isAnnouncingAddress = true;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Tells rows such as {@code Total} and {@code Max} from data, in which the same words may be names. */
+/** Distinguishes rows such as {@code Total} and {@code Max} from data, in which the same words may be names. */
 final class Totals {
 
     private static final Pattern SURE = Pattern.compile("(Totals?|TOTALS?|(?i:(grand |sub)totals?)):?");

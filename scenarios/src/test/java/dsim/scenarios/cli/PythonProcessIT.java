@@ -217,7 +217,7 @@ class PythonProcessIT {
         dsim.destroyForcibly();
 
         assertEquals(3, serverNodeAndChild.size());
-        // Where nobody reaps an orphan, it counts as alive, but has no command any more.
+        // An orphan that is not reaped counts as alive, but has no command any more.
         assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
             while (serverNodeAndChild.stream()
                     .anyMatch(process -> process.info().command().isPresent())) {
