@@ -290,6 +290,11 @@
           <version>3.6.4</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+        </plugin>
+        <plugin>
           <groupId>de.thetaphi</groupId>
           <artifactId>forbiddenapis</artifactId>
           <version>3.11</version>
@@ -323,6 +328,25 @@
                 </requireMavenVersion>
                 <dependencyConvergence/>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The deprecated types, which only programs of earlier releases use, have a source root of their own. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>compat</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/compat/java</source>
+              </sources>
+              <skipAddSourceIfMissing>true</skipAddSourceIfMissing>
             </configuration>
           </execution>
         </executions>
@@ -535,6 +559,9 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
             </palantirJavaFormat>

@@ -60,9 +60,12 @@
             <configuration>
               <compileSourceRoots combine.self="override">
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/sim-core/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/sim-core/src/compat/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/reports/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/reports/src/compat/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/algorithms/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/src/compat/java</compileSourceRoot>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -33,6 +33,6 @@ public interface Actor<M, T> {
     }
 
     /** @deprecated use {@link #onDisconnect} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     default void onGone(Address peer, Gone why) {}
 }

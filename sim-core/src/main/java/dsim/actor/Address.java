@@ -149,13 +149,13 @@ public final class Address implements Comparable<Address> {
     }
 
     /** @deprecated use {@link #withIndex} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Address at(int place) {
         return withIndex(place);
     }
 
     /** @deprecated use {@link #index} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public int place() {
         return index();
     }

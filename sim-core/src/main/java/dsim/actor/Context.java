@@ -69,13 +69,13 @@ public interface Context<M, T> {
     void emit(Observation observation);
 
     /** @deprecated use {@link #restoredState} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     default Optional<Object> recovered() {
         return restoredState();
     }
 
     /** @deprecated use {@link #emit} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     default void note(Fact fact) {
         emit(fact);
     }

@@ -28,7 +28,7 @@ public final class Bound implements Expectation {
     }
 
     /** @deprecated use the constructor that says how a value is written */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Bound(String name, Metric metric, OptionalDouble least, OptionalDouble most) {
         this(name, metric, least, most, Double::toString);
     }

@@ -146,7 +146,7 @@ public interface Condition extends TraceSink {
     }
 
     /** @deprecated use {@link #explanation} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     default String says() {
         throw new IllegalStateException(getClass().getName() + " must override explanation()");
     }

@@ -60,7 +60,7 @@ public final class Eventually implements Expectation {
     }
 
     /** @deprecated use the constructor with a {@link Trigger} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Eventually(String name, Condition condition, Optional<Duration> within, Occasion after) {
         this(name, condition, within, new Trigger(after.word()), Duration.ZERO);
     }

@@ -139,7 +139,7 @@ public final class MessageCounts implements TraceSink {
     }
 
     /** @deprecated use {@link #sent} and its siblings */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public ImmutableSortedMap<String, Metric> metrics() {
         return CountMetric.allOf(this);
     }

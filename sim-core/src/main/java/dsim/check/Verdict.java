@@ -40,13 +40,13 @@ public record Verdict(
     }
 
     /** @deprecated use {@link #explanation} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public String says() {
         return explanation;
     }
 
     /** @deprecated use {@link #cause} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Optional<TraceEvent> during() {
         return cause;
     }

@@ -16,7 +16,7 @@ public record NodeFailure(String node, long atNanos, Object during, Throwable ca
     }
 
     /** @deprecated use {@link #message} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public String says() {
         return message();
     }

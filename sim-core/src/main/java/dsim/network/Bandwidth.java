@@ -107,7 +107,7 @@ public record Bandwidth(long bitsPerSecond, long waitNanosMax, boolean isFair) {
     }
 
     /** @deprecated use {@link #of} and {@link #withQueue} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Bandwidth(long bitsPerSecond, long waitNanosMax) {
         this(bitsPerSecond, waitNanosMax, false);
     }

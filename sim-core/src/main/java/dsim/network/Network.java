@@ -314,13 +314,13 @@ public final class Network implements DeprecatedNetworkMethods {
         }
 
         /** @deprecated use {@link #build(StreamKey)} */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public Network build(Key key) {
             return build((StreamKey) key);
         }
 
         /** @deprecated use {@link #rule(LinkSelector, UnaryOperator)} */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public Builder rule(Pairs pairs, UnaryOperator<Link> change) {
             return rule(pairs.links(), change);
         }

@@ -85,7 +85,7 @@ public final class NodeSet {
     }
 
     /** @deprecated use {@link #intersects} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public boolean meets(NodeSet other) {
         return intersects(other);
     }

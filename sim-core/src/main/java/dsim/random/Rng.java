@@ -24,7 +24,7 @@ public class Rng {
     }
 
     /** @deprecated use {@link #Rng(StreamKey)} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Rng(Key key) {
         this((StreamKey) key);
     }

@@ -22,7 +22,7 @@ public final class Seed implements Serializable {
     }
 
     /** @deprecated use {@link #of} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Seed(long value) {
         this(value, Long.toUnsignedString(value));
     }

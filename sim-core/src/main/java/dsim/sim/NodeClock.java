@@ -18,7 +18,7 @@ public record NodeClock(long offsetNanos, long driftPpb, long noiseNanos) {
     public static final NodeClock PERFECT = new NodeClock(0, 0, 0);
 
     /** @deprecated use {@link TraceEvent#EPOCH} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public static final Instant EPOCH = TraceEvent.EPOCH;
 
     /** Checks the ranges. */

@@ -215,7 +215,7 @@ public final class Simulation {
     }
 
     /** @deprecated use {@link #faultReport} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public FaultReport ledger() {
         return faultReport();
     }

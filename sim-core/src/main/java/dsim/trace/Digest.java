@@ -204,7 +204,7 @@ public final class Digest implements TraceSink {
     }
 
     /** @deprecated use {@link #checkpoints} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public Checkpoints marks() {
         return checkpoints();
     }

@@ -57,11 +57,11 @@ public final class TraceEvent {
         STORAGE;
 
         /** @deprecated use {@link #OBSERVATION} */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public static final Kind NOTE = OBSERVATION;
 
         /** @deprecated use {@link #DISCONNECT} */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public static final Kind GONE = DISCONNECT;
     }
 
@@ -184,7 +184,7 @@ public final class TraceEvent {
     }
 
     /** @deprecated use {@link #noNode} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public static Address nobody() {
         return noNode();
     }

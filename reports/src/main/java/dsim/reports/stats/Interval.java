@@ -14,7 +14,7 @@ public record Interval(double low, double high) {
     }
 
     /** @deprecated use {@link #low} and {@link #high} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public boolean holds(double value) {
         return low <= value && value <= high;
     }

@@ -72,7 +72,7 @@ public record PowerLawFit(PowerLaw law, long n, long tail, double distance) {
     }
 
     /** @deprecated use {@link PowerLawStudy#interval} */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public double exactStandardError() {
         return law.scale() == Scale.DISCRETE
                 ? 1

@@ -44,31 +44,31 @@ public record PowerLawStudy(
         }
 
         /** @deprecated use the constructor */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public static Plan discrete() {
             return new Plan(Scale.DISCRETE, OptionalDouble.empty(), 1000, Seed.of(1), 1);
         }
 
         /** @deprecated use the constructor */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public static Plan continuous() {
             return new Plan(Scale.CONTINUOUS, OptionalDouble.empty(), 1000, Seed.of(1), 1);
         }
 
         /** @deprecated use the constructor */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public Plan withXMin(double value) {
             return new Plan(scale, OptionalDouble.of(value), samples, seed, threads);
         }
 
         /** @deprecated use the constructor */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public Plan withSeed(Seed other) {
             return new Plan(scale, xMin, samples, other, threads);
         }
 
         /** @deprecated use the constructor */
-        @Deprecated
+        @Deprecated(since = "0.2.0")
         public Plan withThreads(int count) {
             return new Plan(scale, xMin, samples, seed, count);
         }

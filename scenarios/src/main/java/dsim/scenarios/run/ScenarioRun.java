@@ -70,7 +70,7 @@ public final class ScenarioRun {
     }
 
     /** @deprecated use {@link Scenario#parse} to make the scenario */
-    @Deprecated
+    @Deprecated(since = "0.2.0")
     public static RunResult of(dsim.scenarios.Scenario scenario, TraceSink... listeners) {
         return of(scenario.current(), listeners);
     }

@@ -1,5 +1,0 @@
-package dsim.actor;
-
-/** @deprecated use {@link Observation} */
-@Deprecated
-public interface Fact extends Observation {}

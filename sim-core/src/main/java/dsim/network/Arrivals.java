@@ -1,5 +1,0 @@
-package dsim.network;
-
-/** @deprecated use {@link DeliveryTimes} */
-@Deprecated
-public final class Arrivals extends DeliveryTimes {}
