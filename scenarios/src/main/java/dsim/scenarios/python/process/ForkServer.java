@@ -1,7 +1,6 @@
 package dsim.scenarios.python.process;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.MoreFiles;
@@ -10,45 +9,26 @@ import com.google.common.io.Resources;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.jar.JarEntry;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A Python process that has loaded the shim, and forks a node for each connection. See {@code server.py}. */
 final class ForkServer {
 
     private static final String SHIM = "dsim_shim";
-    private static final ImmutableList<String> MODULES = ImmutableList.of(
-            "__init__",
-            "buffers",
-            "channel",
-            "clock",
-            "commands",
-            "descriptors",
-            "disk",
-            "endpoints",
-            "entropy",
-            "files",
-            "guard",
-            "identity",
-            "loader",
-            "multiprocess",
-            "names",
-            "node",
-            "patching",
-            "polling",
-            "processes",
-            "reports",
-            "scheduler",
-            "server",
-            "signals",
-            "sockets",
-            "terminal",
-            "threads");
 
     /** The variables that Python needs to find itself and its packages. Others would be inputs that no record holds. */
     private static final ImmutableSet<String> INHERITED = ImmutableSet.of(
@@ -66,10 +46,8 @@ final class ForkServer {
 
     ForkServer(String executable, int hashSeed) throws IOException {
         Path shim = Files.createDirectory(directory.resolve(SHIM));
-        for (String module : MODULES) {
-            Files.write(
-                    shim.resolve(module + ".py"),
-                    Resources.toByteArray(Resources.getResource(ForkServer.class, SHIM + "/" + module + ".py")));
+        for (String file : filesOfShim()) {
+            Files.write(shim.resolve(file), Resources.toByteArray(resource(file)));
         }
         ProcessBuilder builder = new ProcessBuilder(
                         executable, "-S", "-B", "-m", SHIM + ".server", directory.toString())
@@ -78,6 +56,28 @@ final class ForkServer {
         setEnvironment(builder.environment(), hashSeed);
         process = builder.start();
         awaitReady(executable);
+    }
+
+    private static URL resource(String file) {
+        return Resources.getResource(ForkServer.class, SHIM + "/" + file);
+    }
+
+    /** The names of the Python files beside {@code server.py}, in a jar or in a directory. */
+    private static List<String> filesOfShim() throws IOException {
+        URL server = resource("server.py");
+        Stream<String> names;
+        if (server.openConnection() instanceof JarURLConnection jar) {
+            String folder = jar.getEntryName().replace("server.py", "");
+            names = jar.getJarFile().stream()
+                    .map(JarEntry::getName)
+                    .filter(name -> name.startsWith(folder))
+                    .map(name -> name.substring(folder.length()));
+        } else {
+            File folder =
+                    Path.of(URI.create(server.toString())).resolveSibling("").toFile();
+            names = Arrays.stream(Objects.requireNonNull(folder.list()));
+        }
+        return names.filter(name -> name.endsWith(".py")).toList();
     }
 
     private static void setEnvironment(Map<String, String> environment, int hashSeed) {

@@ -27,8 +27,10 @@ public final class Interpreter {
     private static final int OLDEST_MINOR = 9;
     private static final int ANSWER_SECONDS = 20;
     private static final Pattern ANSWER = Pattern.compile("(([0-9]+)\\.([0-9]+)\\.[0-9]+) (True|False) (.+)\\s*");
-    private static final String QUESTION =
-            "import os, sys; print('%d.%d.%d %s %s' % (sys.version_info[:3] + (hasattr(os, 'fork'), sys.executable)))";
+
+    /** Python 2 can answer it too. It imports no file, since the working directory may have one of any name. */
+    private static final String QUESTION = "import sys; print('%d.%d.%d %s %s' % (sys.version_info[:3]"
+            + " + ('posix' in sys.builtin_module_names, sys.executable)))";
 
     /** A child has the hash seed of its server, which decides the order of sets of strings. */
     private static final int HASH_SEEDS = 4;
@@ -63,7 +65,7 @@ public final class Interpreter {
             if (!answer.matches()) {
                 problems.add("'" + command + "' is missing or is no Python");
             } else if (!answer.group(2).equals("3") || Integer.parseInt(answer.group(3)) < OLDEST_MINOR) {
-                problems.add("'" + command + "' is version " + answer.group(1));
+                problems.add("'" + command + "' is Python " + answer.group(1));
             } else if (answer.group(4).equals("False")) {
                 problems.add("'" + command + "' cannot fork (on Windows, run dsim in WSL)");
             } else {
@@ -77,7 +79,7 @@ public final class Interpreter {
 
     private static String ask(String command) {
         try {
-            Process process = new ProcessBuilder(command, "-I", "-S", "-c", QUESTION)
+            Process process = new ProcessBuilder(command, "-E", "-S", "-c", QUESTION)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try (InputStream answer = process.getInputStream()) {
