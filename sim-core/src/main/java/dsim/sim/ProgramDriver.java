@@ -155,6 +155,11 @@ final class ProgramDriver implements Actor<Object, Object>, Machine {
     }
 
     @Override
+    public Duration startedAt() {
+        return node.startedAt();
+    }
+
+    @Override
     public void adjustClock(Duration by) {
         traceWakeUp();
         node.adjustClock(by);

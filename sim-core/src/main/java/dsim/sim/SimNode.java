@@ -353,6 +353,11 @@ final class SimNode implements Context<Object, Object>, ActorSockets.Receiver {
         return Duration.ofNanos(clock.elapsed(trueTime()) - clock.elapsed(rare.startedAt));
     }
 
+    /** What this node's monotonic clock had counted since the beginning of the run when the node last started. */
+    Duration startedAt() {
+        return Duration.ofNanos(clock.elapsed(rare.startedAt));
+    }
+
     @Override
     public Rng random(String purpose) {
         for (NamedStream stream = streams; stream != null; stream = stream.next) {

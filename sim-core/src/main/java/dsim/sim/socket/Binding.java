@@ -11,14 +11,16 @@ final class Binding {
     final Transport.Kind kind;
     final Address local;
     final Host.Reuse reuse;
+    final Host.Family family;
     boolean isListening;
 
-    Binding(Host host, int socket, Transport.Kind kind, Address local, Host.Reuse reuse) {
+    Binding(Host host, int socket, Transport.Kind kind, Address local, Host.Reuse reuse, Host.Family family) {
         this.host = host;
         this.socket = socket;
         this.kind = kind;
         this.local = local;
         this.reuse = reuse;
+        this.family = family;
     }
 
     boolean isWildcard() {
@@ -35,9 +37,14 @@ final class Binding {
         return !Ipv4.isLoopback(ip) && !Ipv4.isGroup(ip);
     }
 
+    boolean serves(Host.Family other) {
+        return family == Host.Family.BOTH || (family == Host.Family.IPV4) == (other == Host.Family.IPV4);
+    }
+
     /** Whether it keeps a later socket from binding the same port. */
     boolean excludes(Binding later) {
-        boolean overlaps = isWildcard() || later.isWildcard() || local.equals(later.local);
+        boolean overlaps = (isWildcard() || later.isWildcard() || local.equals(later.local))
+                && (serves(later.family) || later.serves(family));
         boolean isShared = reuse == Host.Reuse.PORT && later.reuse == Host.Reuse.PORT
                 || reuse != Host.Reuse.NONE && later.reuse != Host.Reuse.NONE && !isListening;
         return overlaps && !isShared && reuse != Host.Reuse.IMPLICIT && host.sharesMachineWith(later.host);

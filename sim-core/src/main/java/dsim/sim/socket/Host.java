@@ -34,6 +34,14 @@ public final class Host {
         IMPLICIT
     }
 
+    /** IPv6 is another spelling of the IPv4 network, but a socket of each version can have the same port. */
+    public enum Family {
+        IPV4,
+        /** {@code IPV6_V6ONLY}, or bound to an address that only IPv6 has. */
+        IPV6,
+        BOTH
+    }
+
     private record Arrival(SocketEvent event, Optional<Packet> packet) {}
 
     final Hosts all;
@@ -111,15 +119,20 @@ public final class Host {
         return has(ip) || ip.equals(Ipv4.ANY) || Ipv4.isLoopback(ip) || Ipv4.isGroup(ip);
     }
 
+    /** Binds an IPv4 socket. */
+    public OptionalInt bind(int socket, Transport.Kind kind, Address local, Reuse reuse) {
+        return bind(socket, kind, local, reuse, Family.IPV4);
+    }
+
     /**
      * Binds a socket.
      *
      * @param local with port 0 for any free port
      * @return the port; empty if it is in use
      */
-    public OptionalInt bind(int socket, Transport.Kind kind, Address local, Reuse reuse) {
+    public OptionalInt bind(int socket, Transport.Kind kind, Address local, Reuse reuse, Family family) {
         OptionalInt port = local.port() == 0 ? all.ports.free(kind, random) : OptionalInt.of(local.port());
-        Binding binding = new Binding(this, socket, kind, Address.of(local.host(), port.orElse(0)), reuse);
+        Binding binding = new Binding(this, socket, kind, Address.of(local.host(), port.orElse(0)), reuse, family);
         if (port.isEmpty() || !all.ports.add(binding)) {
             return OptionalInt.empty();
         }
@@ -146,7 +159,13 @@ public final class Host {
     public void connect(int socket, Address to) {
         TcpEndpoint endpoint = new TcpEndpoint(this, socket, binding(socket).source(to), to);
         connections.put(socket, endpoint);
-        endpoint.connect();
+        endpoint.connect(binding(socket).family);
+    }
+
+    /** Whether a segment of a connection was lost, so that it has to be repeated. */
+    public boolean hasLostSegment(int socket) {
+        TcpEndpoint endpoint = connections.get(socket);
+        return endpoint != null && endpoint.hasLostSegment();
     }
 
     /** Sends bytes on an open connection. The message stands for them in the trace. */

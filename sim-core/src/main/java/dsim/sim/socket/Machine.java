@@ -15,6 +15,9 @@ public interface Machine {
 
     Duration uptime();
 
+    /** When the process was started, on a monotonic clock that goes on while the node is down. */
+    Duration startedAt();
+
     void adjustClock(Duration by);
 
     Rng random(String purpose);

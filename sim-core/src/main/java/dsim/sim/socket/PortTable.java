@@ -67,9 +67,11 @@ final class PortTable {
         return bindings.get(new Port(kind, to.port())).stream().filter(binding -> binding.accepts(to.host()));
     }
 
-    /** The socket that takes a packet which has reached a node. */
-    Optional<Binding> at(Host host, Transport.Kind kind, Address to) {
-        return accepting(kind, to).filter(binding -> binding.host == host).findFirst();
+    /** The socket that takes a packet which has reached a node: if possible, one of the sender's family. */
+    Optional<Binding> at(Host host, Transport.Kind kind, Address to, Host.Family sender) {
+        return accepting(kind, to)
+                .filter(binding -> binding.host == host)
+                .reduce((first, next) -> !first.serves(sender) && next.serves(sender) ? next : first);
     }
 
     /** The node that has, or last had, the port of an address. */

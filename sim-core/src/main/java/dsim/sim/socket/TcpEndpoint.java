@@ -53,6 +53,7 @@ final class TcpEndpoint {
     private boolean isClosed;
 
     private boolean hasFailed;
+    private boolean hasLostSegment;
 
     TcpEndpoint(Host host, int socket, Address local, Address remote) {
         this.host = host;
@@ -66,10 +67,10 @@ final class TcpEndpoint {
     // ---- handshake
 
     /** Sends the request. If no node has the port, a server that starts at this instant may still bind it. */
-    void connect() {
-        if (!sendSyn()) {
+    void connect(Host.Family family) {
+        if (!sendSyn(family)) {
             kernel.schedule(kernel.now() + Hosts.LOCAL_NANOS, host.node, nextId(), () -> {
-                if (!sendSyn()) {
+                if (!sendSyn(family)) {
                     fail(
                             host.nameOf(remote.host()).isPresent()
                                     ? DisconnectReason.REFUSED
@@ -79,18 +80,18 @@ final class TcpEndpoint {
         }
     }
 
-    private boolean sendSyn() {
+    private boolean sendSyn(Host.Family family) {
         Optional<Host> server = host.all.route(host, TCP, remote);
         server.ifPresent(found -> {
             peerNode = found.node;
-            sendControl(() -> answerSyn(found));
+            sendControl(() -> answerSyn(found, family));
         });
         return server.isPresent();
     }
 
     /** The answer is a segment of this side's handshake, since this side repeats its request until it has one. */
-    private void answerSyn(Host server) {
-        Optional<Binding> listener = host.all.ports.at(server, TCP, remote);
+    private void answerSyn(Host server, Host.Family family) {
+        Optional<Binding> listener = host.all.ports.at(server, TCP, remote, family);
         Runnable answer = () -> listener.ifPresentOrElse(this::onSynAck, () -> fail(DisconnectReason.REFUSED));
         new Segment(peerNode, host.node, kernel.nextId(peerNode, host.node), Optional.empty(), answer).transmit();
     }
@@ -180,6 +181,10 @@ final class TcpEndpoint {
 
     // ---- segments
 
+    boolean hasLostSegment() {
+        return hasLostSegment;
+    }
+
     private long nextId() {
         return kernel.nextId(host.node, peerNode);
     }
@@ -235,6 +240,7 @@ final class TcpEndpoint {
             if (times.copies() > 0) {
                 kernel.schedule(times.first(), to, id, arrival);
             } else {
+                hasLostSegment = true;
                 long next = Math.min(giveUpAt, kernel.now() + Retransmission.timeoutNanos(transmissions));
                 kernel.schedule(next, from, id, this::transmit);
             }

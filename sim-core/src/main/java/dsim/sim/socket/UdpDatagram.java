@@ -24,7 +24,8 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
             }
         } else {
             all.route(sender.host, UDP, to)
-                    .ifPresentOrElse(host -> send(host, () -> all.ports.at(host, UDP, to)), this::sendToNoNode);
+                    .ifPresentOrElse(
+                            host -> send(host, () -> all.ports.at(host, UDP, to, sender.family)), this::sendToNoNode);
         }
     }
 

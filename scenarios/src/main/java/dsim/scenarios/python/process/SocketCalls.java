@@ -87,7 +87,8 @@ final class SocketCalls {
                         socket(words),
                         Transport.Kind.valueOf(words.get(1)),
                         address(words, 2),
-                        Host.Reuse.valueOf(words.get(4))));
+                        Host.Reuse.valueOf(words.get(4)),
+                        Host.Family.valueOf(words.get(5))));
             case "listen" -> host.listen(socket(words));
             case "connect" -> host.connect(socket(words), address(words, 1));
             case "write" -> write(socket(words), counted(words.get(1)));
@@ -116,11 +117,11 @@ final class SocketCalls {
     }
 
     /** The port, or the name of the error. */
-    private String bind(int socket, Transport.Kind kind, Address local, Host.Reuse reuse) {
+    private String bind(int socket, Transport.Kind kind, Address local, Host.Reuse reuse, Host.Family family) {
         if (!machine.host().mayBind(local.host())) {
             return "EADDRNOTAVAIL";
         }
-        OptionalInt port = machine.host().bind(socket, kind, local, reuse);
+        OptionalInt port = machine.host().bind(socket, kind, local, reuse, family);
         return port.isPresent() ? String.valueOf(port.getAsInt()) : "EADDRINUSE";
     }
 

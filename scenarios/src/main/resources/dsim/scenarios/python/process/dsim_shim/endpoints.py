@@ -18,6 +18,7 @@ FIRST_DESCRIPTOR = 500
 """Real files have lower ones."""
 
 WRITE_MAX = 1 << 20
+IPV6_ONLY = _socket.IPPROTO_IPV6, _socket.IPV6_V6ONLY
 
 _FAILURES = {
     "REFUSED": errno.ECONNREFUSED,
@@ -111,13 +112,19 @@ class Endpoint:
         else:
             reuse = "ADDRESS" if self.has_option(_socket.SO_REUSEADDR) else "NONE"
         number = _last_number = _last_number + 1
-        reply = channel.ask("bind", number, "STREAM" if self.kind == SOCK_STREAM else "DATAGRAM", *address, reuse)
+        kind = "STREAM" if self.kind == SOCK_STREAM else "DATAGRAM"
+        reply = channel.ask("bind", number, kind, *address, reuse, self._versions())
         if reply == "EADDRNOTAVAIL":
             names.warn_unknown(address[0])
         if not reply.isdigit():
             raise error(getattr(errno, reply))
         self.number, self.local = number, (address[0], int(reply))
         _bound[number] = self
+
+    def _versions(self) -> str:
+        if self.family != _socket.AF_INET6:
+            return "IPV4"
+        return "IPV6" if self.options.get(IPV6_ONLY) else "BOTH"
 
     def bind_to_send(self) -> None:
         if not self.number:

@@ -98,6 +98,8 @@ class Socket:
         local = names.parse(address, endpoint.family, "bind")
         if endpoint.number:
             raise error(errno.EINVAL)
+        if isinstance(address, tuple) and address[0] == "::1":
+            endpoint.options[endpoints.IPV6_ONLY] = 1
         endpoint.bind(local)
         scheduler.after_system_call()
 
