@@ -120,7 +120,7 @@ public final class PythonFormat {
                 mapping.valuePlace(PYTHON),
                 nodes,
                 scope,
-                line -> requireFile(within(folder, PythonCommand.parse(line).file()), scope));
+                line -> requireFile(PythonCommand.parse(line), folder, scope));
         check(values.get(INPUT), mapping.valuePlace(INPUT.name()), nodes, scope, line -> {});
         check(facts, mapping.valuePlace(WATCH.name()), nodes, scope, fact -> {});
         return Optional.of(new PythonConfig(
@@ -188,7 +188,12 @@ public final class PythonFormat {
         }
     }
 
-    private static void requireFile(String file, Scope scope) {
+    /** A module may be installed, which only Python can tell. */
+    private static void requireFile(PythonCommand command, String folder, Scope scope) {
+        if (!command.module().isEmpty()) {
+            return;
+        }
+        String file = within(folder, command.file());
         try {
             scope.files().read(file);
         } catch (IOException e) {

@@ -49,6 +49,7 @@ public final class Python {
                     })
             .summary("your own Python program, unchanged; 'dsim new python NAME' creates an example")
             .example("nodes: {p: {python: \"peer.py {6000+n}\", count: 4}}")
+            .revision(2, "programs see times of files, locks, signals, epoll, SQLite and a restart as on Linux")
             .transport(config -> new PayloadTransport())
             .action(
                     "type",

@@ -143,6 +143,12 @@ public record Origin(
                 .orElse(ImmutableList.of());
     }
 
+    /** Whether a scenario leads to any of the files that the programs had. A module compiles in every directory. */
+    public boolean findsPrograms(Scenario scenario) {
+        return programs.flatMap(then -> ProgramVersion.of(scenario).map(then::sharesFileWith))
+                .orElse(false);
+    }
+
     private Optional<EarlierRelease> earlierRelease() {
         return EarlierRelease.of(format, build.release());
     }

@@ -117,7 +117,7 @@ public record RecordedRun(
         String name = record.plan().name() + ".yaml";
         String definition = stored.origin().definition(record.plan().definition());
         ParseResult reading = stored.origin().programs().isPresent()
-                ? withPrograms(console, given, name, definition, consent)
+                ? withPrograms(console, given, name, definition, consent, stored.origin())
                 : new ScenarioReader(console.algorithms()).read(name, definition);
         if (reading.scenario().isEmpty()) {
             Diagnostic first = reading.problems().get(0);
@@ -136,7 +136,7 @@ public record RecordedRun(
 
     /** Compiles a definition in the nearest directory above the record that has its programs, or in the working directory. */
     private static ParseResult withPrograms(
-            Console console, Path given, String name, String definition, ProgramConsent consent)
+            Console console, Path given, String name, String definition, ProgramConsent consent, Origin origin)
             throws BrokenRecordException {
         consent.require(given);
         ScenarioReader reader = new ScenarioReader(console.algorithms());
@@ -148,7 +148,7 @@ public record RecordedRun(
                         Objects::nonNull,
                         Path::getParent)
                 .map(readIn)
-                .filter(each -> each.scenario().isPresent())
+                .filter(each -> each.scenario().filter(origin::findsPrograms).isPresent())
                 .findFirst()
                 .orElseGet(() -> readIn.apply(console.directory()));
         if (reading.scenario().isEmpty()) {

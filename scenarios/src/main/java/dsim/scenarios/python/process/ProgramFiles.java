@@ -17,31 +17,44 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the files of a program without running it: its source file, the modules near it that it imports, and the data whose names
  * are made of words in its string literals, arguments or input. So reports and scenarios in the same directory do not count.
- * Installed packages are not covered.
+ * It enters only directories that the program imports or names, and no installation of Python or of packages.
  */
 final class ProgramFiles {
 
     private static final int DEPTH_MAX = 6;
     private static final Splitter WORDS = Splitter.onPattern("\\P{L}+").omitEmptyStrings();
+    private static final Splitter NAMES =
+            Splitter.onPattern("[^\\p{L}\\p{N}_]+").omitEmptyStrings();
     private static final Pattern IMPORT = Pattern.compile("\\b(?:from\\h+\\S+\\h+)?import\\b\\h*(?:\\([^)]*|.*)");
     private static final Pattern LITERAL = Pattern.compile("'[^'\\n]*'|\"[^\"\\n]*\"");
     private static final Pattern IMPORTS_BY_NAME = Pattern.compile("importlib|__import__|runpy|\\bexec\\(");
     private static final Pattern LEAVES_DIRECTORY =
-            Pattern.compile("sys\\.path|\\.\\./|join\\(.*['\"]\\.\\.['\"]|\\.parent\\.parent");
+            Pattern.compile("\\.\\./|join\\(.*['\"]\\.\\.['\"]|\\.parent\\.parent");
+    private static final Pattern GOES_UP = Pattern.compile("['\"/]\\.\\.|dirname|pardir|parent|path\\.split");
     private static final Pattern LISTS = Pattern.compile("(?:glob|listdir|scandir|iterdir|os\\.walk)\\(");
+
+    /** What marks a virtual environment, an environment of conda, and the library of a Python. */
+    private static final ImmutableList<String> INSTALLATION =
+            ImmutableList.of("pyvenv.cfg", "conda-meta", "lib-dynload", "encodings/aliases.py");
 
     /** The words in the names of modules, and in those of other files. Digits are left out, since programs compute them. */
     private final Set<String> moduleWords = new HashSet<>(ImmutableList.of("py", "init"));
 
     private final Set<String> dataWords = new HashSet<>();
+
+    /** The names in import statements, as they are written. */
+    private final Set<String> imported = new HashSet<>();
+
     private final Set<Path> directories = new LinkedHashSet<>();
     private final SortedSet<Path> files = new TreeSet<>();
     private boolean importsByName;
@@ -66,18 +79,23 @@ final class ProgramFiles {
 
     private void start(PythonNode node, List<String> typed) throws IOException {
         directories.add(node.cwd());
-        directories.add(Objects.requireNonNull(node.script().getParent()));
-        addSource(node.script());
         PythonCommand command = node.command();
+        WORDS.split(command.module()).forEach(moduleWords::add);
+        NAMES.split(command.module()).forEach(imported::add);
+        Optional<Path> script = node.script();
+        if (script.isPresent()) {
+            directories.add(Objects.requireNonNull(script.get().getParent()));
+            addSource(script.get());
+        }
         List<String> input = Lists.transform(node.config().input(), Template::text);
-        WORDS.split(node.name()).forEach(dataWords::add);
+        addText(node.name());
         for (String text :
                 Iterables.concat(command.arguments(), command.environment().values(), input, typed)) {
-            WORDS.split(text).forEach(dataWords::add);
+            addText(text);
             File named =
                     text.startsWith("/") ? new File(text) : new File(node.cwd().toFile(), text);
             if (named.isFile()) { // unlike Path, File accepts any text
-                files.add(named.toPath().normalize());
+                addData(named.toPath().normalize());
             }
         }
     }
@@ -95,7 +113,8 @@ final class ProgramFiles {
         for (File entry : Objects.requireNonNullElse(directory.toFile().listFiles(File::canRead), new File[0])) {
             List<String> words = WORDS.splitToList(entry.getName());
             if (entry.isDirectory()) {
-                if (depth < DEPTH_MAX && Sets.union(moduleWords, dataWords).containsAll(words) && mayEnter(entry)) {
+                boolean isNamed = imported.contains(entry.getName()) || dataWords.containsAll(words);
+                if (depth < DEPTH_MAX && isNamed && mayEnter(entry)) {
                     search(entry.toPath(), depth + 1);
                 }
             } else if (entry.getName().endsWith(".py")) {
@@ -103,7 +122,7 @@ final class ProgramFiles {
                     addSource(entry.toPath());
                 }
             } else if (entry.isFile() && isData(words, depth)) {
-                files.add(entry.toPath());
+                addData(entry.toPath());
             }
         }
     }
@@ -115,21 +134,33 @@ final class ProgramFiles {
 
     private boolean mayEnter(File directory) {
         return !directories.contains(directory.toPath())
-                && !directory.getName().matches("\\..*|dsim-runs|__pycache__")
-                && !new File(directory, "pyvenv.cfg").exists();
+                && !directory.getName().matches("\\..*|dsim-runs|__pycache__|(site|dist)-packages|node_modules")
+                && INSTALLATION.stream().noneMatch(landmark -> new File(directory, landmark).exists());
+    }
+
+    private void addText(String text) {
+        WORDS.split(text).forEach(dataWords::add);
+    }
+
+    /** A database of SQLite includes its log. */
+    private void addData(Path file) {
+        Stream.of("", "-wal", "-journal")
+                .map(suffix -> Path.of(file + suffix))
+                .filter(Files::isRegularFile)
+                .forEach(each -> files.add(each));
     }
 
     private void addSource(Path source) throws IOException {
         if (files.add(source)) {
             String text = new String(Files.readAllBytes(source), StandardCharsets.UTF_8).replaceAll("\\\\\\R", " ");
-            IMPORT.matcher(text)
-                    .results()
-                    .forEach(found -> WORDS.split(found.group()).forEach(moduleWords::add));
-            LITERAL.matcher(text)
-                    .results()
-                    .forEach(found -> WORDS.split(found.group()).forEach(dataWords::add));
+            IMPORT.matcher(text).results().forEach(found -> {
+                WORDS.split(found.group()).forEach(moduleWords::add);
+                NAMES.split(found.group()).forEach(imported::add);
+            });
+            LITERAL.matcher(text).results().forEach(found -> addText(found.group()));
             importsByName |= IMPORTS_BY_NAME.matcher(text).find();
-            leavesDirectory |= LEAVES_DIRECTORY.matcher(text).find();
+            leavesDirectory |= LEAVES_DIRECTORY.matcher(text).find()
+                    || text.contains("sys.path") && GOES_UP.matcher(text).find();
             lists |= LISTS.matcher(text).find();
         }
     }

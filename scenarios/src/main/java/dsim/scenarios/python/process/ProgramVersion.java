@@ -90,6 +90,10 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
         return Optional.empty();
     }
 
+    public boolean sharesFileWith(ProgramVersion now) {
+        return files.keySet().stream().anyMatch(now.files::containsKey);
+    }
+
     /** What is different now, one clause each. */
     public ImmutableList<String> changesIn(ProgramVersion now) {
         ImmutableSet.Builder<String> changes = ImmutableSet.builder();

@@ -49,14 +49,17 @@ final class PythonProgram implements Program {
     private ImmutableMap<String, Object> setup() throws IOException {
         PythonCommand command = PythonCommand.parse(expand(node.config().command()));
         return ImmutableMap.<String, Object>builder()
-                .put("script", node.script().toString())
+                .put("script", node.script().map(Path::toString).orElse(""))
                 .put("module", command.module())
                 .put("arguments", command.arguments())
                 .put("environment", command.environment())
                 .put("cwd", node.cwd().toString())
                 .put("disk", run.disk(node, machine.disksLost()).toString())
                 .put("shared", node.config().disk() == PythonConfig.Disk.SHARED)
-                .put("stacks", run.stacks())
+                .put("stacks", run.stacks().toString())
+                .put(
+                        "restarted",
+                        String.valueOf(run.sinceFirstStart(node, machine).toNanos()))
                 .put("host", machine.host().name())
                 .put("ip", machine.host().ip())
                 .put("seed", Long.toUnsignedString(machine.random("process").nextLong()))
@@ -141,6 +144,11 @@ final class PythonProgram implements Program {
                 machine.emit(new ProgramObservation.Raised(text(words, 0), text(words, 1), texts(words, 2)));
             case "warning" -> run.warn(node, text(words, 0));
             case "read" -> run.onRead(Path.of(text(words, 0)));
+            case "lost" -> sockets.reportLoss(words);
+            case "locks" -> process.awaitEndAtClose();
+            case "missing" ->
+                throw new ProgramException(node.name() + ": Python finds no module '"
+                        + node.command().module() + "' to run, in the working directory, on PYTHONPATH or installed");
             case "clock" -> machine.adjustClock(Duration.ofNanos(Long.parseLong(words.get(0))));
             case "limit" -> throw machine.limitReached(node.name() + " " + text(words, 0));
             case "unsupported" ->

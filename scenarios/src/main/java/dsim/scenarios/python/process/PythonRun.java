@@ -14,6 +14,8 @@ import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -38,6 +40,7 @@ public final class PythonRun implements AutoCloseable {
     private final Map<String, Set<String>> warnings = new LinkedHashMap<>();
 
     private final Set<Rule> unmatched = new LinkedHashSet<>();
+    private final Map<String, Duration> firstStarts = new HashMap<>();
     private final Set<Path> read = new LinkedHashSet<>();
 
     /**
@@ -49,6 +52,7 @@ public final class PythonRun implements AutoCloseable {
         try {
             this.server = Interpreter.server(seed);
             this.directory = server.newDirectory();
+            Files.createDirectory(stacks());
         } catch (IOException e) {
             throw new ProgramException("Python cannot be started: " + e.getMessage(), e);
         }
@@ -75,9 +79,14 @@ public final class PythonRun implements AutoCloseable {
         return Files.createDirectories(directory.resolve(isShared ? "shared" : node.name() + "." + disksLost));
     }
 
-    /** With the id of a process, the name of the file to which it writes its stacks. */
-    String stacks() {
-        return directory.resolve("stacks-").toString();
+    /** The directory in which a process writes its stacks, to a file that is named by its id. */
+    Path stacks() {
+        return directory.resolve("stacks");
+    }
+
+    /** How far the monotonic clock of a node has advanced from its first start to the present one. */
+    Duration sinceFirstStart(PythonNode node, Machine machine) {
+        return machine.startedAt().minus(firstStarts.computeIfAbsent(node.name(), any -> machine.startedAt()));
     }
 
     void warn(PythonNode node, String text) {

@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -44,6 +45,8 @@ final class ShimProcess implements AutoCloseable {
 
     /** How long the current step has taken the process. The time in which dsim prints does not count. */
     private long waitedNanos;
+
+    private boolean hasLocks;
 
     ShimProcess(ForkServer server, Duration stepLimit) throws IOException {
         this.stepLimit = stepLimit;
@@ -121,21 +124,19 @@ final class ShimProcess implements AutoCloseable {
     /**
      * Ends a process that does not answer, with those that it has forked, and finds the line that was running.
      *
-     * @param stacks with its id, the file to which a process then writes the stacks of its threads
+     * @param stacks the directory in which a process then writes the stacks of its threads, under its id
      */
-    Optional<String> terminate(String stacks) {
+    Optional<String> terminate(Path stacks) {
         List<ProcessHandle> processes = handle.stream()
                 .flatMap(first -> Stream.concat(first.descendants(), Stream.of(first)))
                 .toList();
         processes.forEach(ProcessHandle::destroy);
-        beginStep();
         try {
-            while (channel.read(received.clear()) >= 0) {
-                await(SelectionKey.OP_READ);
-            }
+            awaitEnd();
             List<String> threads = new ArrayList<>();
             for (ProcessHandle process : processes) {
-                String dump = Files.readString(Path.of(stacks + process.pid()), StandardCharsets.ISO_8859_1);
+                String dump =
+                        Files.readString(stacks.resolve(String.valueOf(process.pid())), StandardCharsets.ISO_8859_1);
                 Splitter.on("\n\n").split(dump).forEach(threads::add);
             }
             return threads.stream()
@@ -148,11 +149,29 @@ final class ShimProcess implements AutoCloseable {
         }
     }
 
+    /** Waits until the process and those that it has forked have closed their files. */
+    private void awaitEnd() throws IOException {
+        beginStep();
+        while (channel.read(received.clear()) >= 0) {
+            await(SelectionKey.OP_READ);
+        }
+    }
+
+    /** Lets {@link #close} wait until the kernel has released the locks of the process, which others may want next. */
+    void awaitEndAtClose() {
+        hasLocks = true;
+    }
+
     @Override
     public void close() {
         try (channel;
                 selector) {
             handle.ifPresent(ProcessHandle::destroyForcibly);
+            if (hasLocks && channel.isOpen()) {
+                awaitEnd();
+            }
+        } catch (SocketException | SocketTimeoutException e) {
+            // it has ended with unread events, or a child of it hangs, which the server ends
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

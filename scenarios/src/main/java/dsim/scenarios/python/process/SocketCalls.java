@@ -30,6 +30,7 @@ final class SocketCalls {
     private static final String CONTINUED = "Continued";
 
     private final Machine machine;
+    private final Host untracedHost;
     private final ShimProcess process;
     private final PythonConfig.Writes writes;
     private final Set<String> types = new HashSet<>();
@@ -42,6 +43,7 @@ final class SocketCalls {
 
     SocketCalls(Machine machine, ShimProcess process, PythonConfig.Writes writes) {
         this.machine = machine;
+        this.untracedHost = machine.host();
         this.process = process;
         this.writes = writes;
     }
@@ -106,6 +108,11 @@ final class SocketCalls {
             }
             default -> throw new IllegalStateException("unknown command of the shim: " + call);
         }
+    }
+
+    /** Answers whether a connection has lost a segment. The question alone is no activity that the trace shows. */
+    void reportLoss(List<String> words) {
+        process.send(untracedHost.hasLostSegment(socket(words)) ? "yes" : "");
     }
 
     private static int socket(List<String> words) {

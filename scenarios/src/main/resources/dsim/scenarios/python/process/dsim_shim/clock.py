@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+import os
 import time
 from time import asctime, gmtime, localtime, strftime
 from typing import Any
@@ -14,7 +15,10 @@ READING_NANOS = 1000
 SHORTEST_SLEEP_SECONDS = 50e-6
 
 BOOTED_NANOS = 1000 * 10**9
-"""The monotonic clock at the start. Programs take 0 for "long ago"."""
+"""The monotonic clock at the first start of the node. Programs take 0 for "long ago"."""
+
+restarted_nanos = 0
+"""The time from the first start of the node to that of this process."""
 
 offset = 0
 """The wall clock minus the uptime, in nanoseconds."""
@@ -26,11 +30,20 @@ def _uptime_ns() -> int:
 
 
 def _monotonic_ns() -> int:
-    return BOOTED_NANOS + _uptime_ns()
+    return BOOTED_NANOS + restarted_nanos + _uptime_ns()
 
 
 def _time_ns() -> int:
     return offset + _uptime_ns()
+
+
+def peek_ns() -> int:
+    """The wall clock for the shim. Unlike a reading by the program, it takes no time."""
+    return offset + scheduler.now
+
+
+def _times() -> os.times_result:
+    return os.times_result((scheduler.now / 1e9, 0.0, 0.0, 0.0, _monotonic_ns() / 1e9))
 
 
 def _time() -> float:
@@ -95,5 +108,6 @@ def install() -> None:
         asctime=lambda fields=None: asctime(fields or _localtime()),
         strftime=lambda pattern, fields=None: strftime(pattern, fields or _localtime()),
     )
+    replace(os, times=_times)
     replace_in_c_class(datetime.datetime, now=classmethod(_now), utcnow=classmethod(_utcnow))
     replace_in_c_class(datetime.date, today=classmethod(_today))

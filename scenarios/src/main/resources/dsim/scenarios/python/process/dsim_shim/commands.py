@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import io
 import os
+import re
 import subprocess
 import sys
 from typing import Any
@@ -91,7 +93,21 @@ def _skip_reloader(reloader: Any) -> None:
     replace(reloader, run_with_reloader=lambda serve, *_args, **_options: serve())
 
 
+def _find_library(name: str) -> str | None:
+    """The library would ask `ldconfig` and the compiler. This reads the cache of `ldconfig` and the search path."""
+    files: list[str] = []
+    with contextlib.suppress(OSError), open("/etc/ld.so.cache", "rb") as cache:
+        files += re.findall(r"[^\0/]+", cache.read().decode("latin-1"))
+    for directory in filter(None, os.environ.get("LD_LIBRARY_PATH", "").split(os.pathsep)):
+        with contextlib.suppress(OSError):
+            files += os.listdir(directory)
+    found = [file for file in files if re.fullmatch(rf"lib{re.escape(name)}\.so[.\d]*", file)]
+    return next((file for file in found if not file.endswith(".so")), found[0] if found else None)
+
+
 def install() -> None:
+    if sys.platform == "linux":
+        after_import("ctypes.util", lambda util: replace(util, find_library=_find_library))
     after_import("werkzeug._reloader", _skip_reloader)
     replace(os, system=_system)
     replace(subprocess, Popen=Popen)

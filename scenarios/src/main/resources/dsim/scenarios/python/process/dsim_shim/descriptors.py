@@ -2,18 +2,36 @@
 
 from __future__ import annotations
 
+import errno
 import fcntl
 import os
 import socket
+import stat
 import struct
-from collections.abc import Callable
+import sys
+import termios
+from collections.abc import Callable, Iterable
+from fcntl import fcntl as real_fcntl
+from fcntl import ioctl as real_ioctl
 from os import close, read, write
 from typing import Any
 
-from . import endpoints, names, reports, terminal
+from . import endpoints, locks, names, originals, reports, sockets, terminal
 from .patching import replace
 
 SIOCGIFADDR = 0x8915
+
+_LOCKING = {
+    getattr(fcntl, command): getattr(fcntl, command.removesuffix("W"))
+    for command in ("F_GETLK", "F_SETLK", "F_SETLKW", "F_OFD_GETLK", "F_OFD_SETLK", "F_OFD_SETLKW")
+    if hasattr(fcntl, command)
+}
+"""The commands of `fcntl` for locks, each with its form that does not wait."""
+
+_HARMLESS_COMMANDS = [
+    getattr(fcntl, command, None)
+    for command in ("F_GETFD", "F_SETFD", "F_GETFL", "F_SETFL", "F_DUPFD", "F_DUPFD_CLOEXEC", "F_FULLFSYNC")
+]
 
 
 def _on_socket(descriptor: int, call: Callable[..., Any], argument: object) -> Any:
@@ -36,6 +54,11 @@ def _write(descriptor: int, data: bytes) -> Any:
     return terminal.write(bytes(data)) if descriptor in (1, 2) else write(descriptor, data)
 
 
+def _readv(descriptor: int, buffers: Iterable[Any]) -> int:
+    views = [memoryview(buffer).cast("B") for buffer in buffers]
+    return sockets.scatter(_read(descriptor, sum(map(len, views))), views)
+
+
 def _close(descriptor: int) -> None:
     (endpoints.close if descriptor in endpoints.descriptors else close)(descriptor)
 
@@ -45,10 +68,12 @@ def _fcntl(descriptor: int, command: int, argument: int = 0) -> int:
     if command == fcntl.F_GETFL:
         return os.O_RDWR | os.O_NONBLOCK * owner.is_nonblocking
     if command == fcntl.F_GETFD:
-        return fcntl.FD_CLOEXEC
+        return 0 if descriptor in endpoints.inheritable else fcntl.FD_CLOEXEC
     if command == fcntl.F_SETFL:
         owner.is_nonblocking = bool(argument & os.O_NONBLOCK)
-    elif command != fcntl.F_SETFD:
+    elif command == fcntl.F_SETFD:
+        endpoints.set_inheritable(descriptor, not argument & fcntl.FD_CLOEXEC)
+    else:
         reports.unsupported(f"fcntl.fcntl with command {command}")
     return 0
 
@@ -70,9 +95,50 @@ def _ioctl(_descriptor: int, request: int, argument: object = 0, _mutates: bool 
     return answer + argument[len(answer) :]
 
 
-def _divert(module: Any, name: str, simulated: Callable[..., Any], *, on_input: bool = False) -> None:
-    """Replaces a function for sockets and pipes. Files keep the real one."""
-    real = getattr(module, name)
+def _fstat(descriptor: int) -> os.stat_result:
+    endpoint = endpoints.lookup(descriptor)
+    mode = stat.S_IFIFO | 0o600 if endpoint.is_pipe else stat.S_IFSOCK | 0o777
+    return os.stat_result((mode, endpoint.serial, 0, 1, os.getuid(), os.getgid(), 0, 0, 0, 0))
+
+
+def _pipe(flags: int = 0) -> tuple[int, ...]:
+    ends = tuple(end.detach() for end in socket.socketpair())
+    for endpoint in map(endpoints.lookup, ends):
+        endpoint.is_pipe = True
+        endpoint.is_nonblocking |= bool(flags & os.O_NONBLOCK)
+    return ends
+
+
+def _sendfile(descriptor: int, source: int, offset: int | None, count: int) -> Any:
+    if sys._getframe(3).f_globals.get("__package__") == "asyncio":  # it then sends in pieces itself
+        raise endpoints.error(errno.EINVAL)
+    data = os.read(source, count) if offset is None else os.pread(source, count, offset)
+    return _write(descriptor, data) if data else 0
+
+
+def _fcntl_of_file(descriptor: int, command: int, argument: Any = 0) -> Any:
+    if command in _LOCKING:
+        at_once = _LOCKING[command]
+        return locks.acquire(descriptor, lambda _: real_fcntl(descriptor, at_once, argument), waits=at_once != command)
+    if command not in _HARMLESS_COMMANDS:
+        reports.unsupported(f"fcntl.fcntl with command {command}")
+    return real_fcntl(descriptor, command, argument)
+
+
+def _ioctl_of_file(descriptor: int, request: int, *args: Any) -> Any:
+    """Some requests change a file that is open for reading. Those for terminals fail."""
+    if descriptor > 2 and request not in (termios.FIONREAD, termios.FIOCLEX, termios.TIOCGWINSZ):
+        originals.make_own(descriptor, "fcntl.ioctl")
+    return real_ioctl(descriptor, request, *args)
+
+
+def _divert(
+    module: Any, name: str, simulated: Callable[..., Any], on_files: Any = None, *, on_input: bool = False
+) -> None:
+    """Replaces a function for sockets and pipes. Files keep the present one, unless another is given."""
+    if not hasattr(module, name):
+        return
+    real = on_files or getattr(module, name)
 
     def call(file: Any, *args: Any, **options: Any) -> Any:
         descriptor = file if isinstance(file, int) else file.fileno()
@@ -83,10 +149,18 @@ def _divert(module: Any, name: str, simulated: Callable[..., Any], *, on_input: 
 
 
 def start() -> None:
-    replace(os, read=_read, write=_write, close=_close, pipe=lambda: tuple(end.detach() for end in socket.socketpair()))
-    _divert(fcntl, "fcntl", _fcntl, on_input=True)
+    replace(os, read=_read, write=_write, close=_close, pipe=_pipe, pipe2=_pipe)
+    replace(os, readv=_readv, writev=lambda descriptor, buffers: _write(descriptor, b"".join(buffers)))
+    if hasattr(os, "readinto"):
+        replace(os, readinto=lambda descriptor, buffer: _readv(descriptor, [buffer]))
+    _divert(fcntl, "fcntl", _fcntl, _fcntl_of_file, on_input=True)
+    _divert(fcntl, "ioctl", _ioctl, _ioctl_of_file)
     _divert(os, "get_blocking", _get_blocking, on_input=True)
     _divert(os, "set_blocking", _set_blocking, on_input=True)
-    _divert(fcntl, "ioctl", _ioctl)
-    for name in ("fdopen", "dup", "dup2"):
+    _divert(os, "get_inheritable", lambda descriptor: descriptor in endpoints.inheritable)
+    _divert(os, "set_inheritable", endpoints.set_inheritable)
+    _divert(os, "dup", lambda descriptor: endpoints.lookup(descriptor).open())
+    _divert(os, "fstat", _fstat)
+    _divert(os, "sendfile", _sendfile)
+    for name in ("fdopen", "dup2"):
         _divert(os, name, reports.refusal(f"os.{name} on a socket or pipe"))

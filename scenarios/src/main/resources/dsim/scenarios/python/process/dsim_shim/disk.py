@@ -10,19 +10,30 @@ import contextlib
 import os
 import stat as modes
 from builtins import open as real_open
-from os import listdir, lstat, mkdir, readlink, stat, symlink, unlink
+from os import chmod, link, listdir, lstat, mkdir, readlink, stat, symlink, unlink, utime
+
+ORIGINAL_NANOS = 946_684_800 * 10**9
+"""The time of modification of the user's files: the beginning of the run."""
+
+WRITABLE_DEVICES = ("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty")
 
 _DEVICES = ("/dev/", "/proc/", "/sys/")
 
+Inode = tuple[int, int]
+
 cwd = ""
+is_shared = False
+
+top = ""
+"""The real directory that holds the views. Beside them it has a link to each copy: see `copy_of`."""
 
 _views: dict[str, str] = {}
 
 
-def mount(directory: str, working_directory: str, *, is_shared: bool) -> None:
+def mount(directory: str, working_directory: str, *, shared: bool) -> None:
     """On a node's own disk the working directory has a view of its own: writing there does not expand its parents."""
-    global cwd
-    cwd = working_directory
+    global cwd, top, is_shared
+    cwd, top, is_shared = working_directory, directory, shared
     for real in (os.sep,) if is_shared else (cwd, os.sep):
         view = _views[os.path.join(real, "")] = os.path.join(directory, "root" if real == os.sep else "work")
         with contextlib.suppress(FileExistsError):
@@ -50,6 +61,46 @@ def _locate(path: str) -> list[str]:
     return [_views[root], *full[len(root) :].split(os.sep)[:-1]]
 
 
+def inode(status: os.stat_result) -> Inode:
+    return status.st_dev, status.st_ino
+
+
+def _record(kind: str, file: Inode) -> str:
+    return os.path.join(top, f"{kind}-{file[0]}-{file[1]}")
+
+
+def copy_of(original: Inode) -> str:
+    """A real path of the copy of a user's file, wherever the program has moved it. It exists once the copy does."""
+    return _record("original", original)
+
+
+def hidden_links(status: os.stat_result) -> int:
+    """How many of the links to a file of the node are not the program's."""
+    with contextlib.suppress(OSError):
+        return int(inode(lstat(_record("copy", inode(status)))) == inode(status))
+    return 0
+
+
+def _copy(original: str, path: str) -> None:
+    with real_open(original, "rb") as source:
+        unlink(path)
+        with real_open(path, "wb") as copy:
+            copy.writelines(iter(lambda: source.read(1 << 20), b""))
+    status, kept = stat(original), _record("copy", inode(stat(path)))
+    chmod(path, modes.S_IMODE(status.st_mode) | modes.S_IWUSR)
+    with contextlib.suppress(OSError):  # two names of one file, or a file system without hard links
+        link(path, kept)
+        symlink(kept, copy_of(inode(status)))
+
+
+def _expand(original: str, path: str) -> None:
+    names = listdir(original)
+    unlink(path)
+    mkdir(path)
+    for name in names:
+        symlink(os.path.join(original, name), os.path.join(path, name))
+
+
 def _make_own(path: str) -> None:
     """Replaces a link by a copy of its file, or by a directory of links."""
     try:
@@ -57,24 +108,25 @@ def _make_own(path: str) -> None:
             return
     except OSError:
         return  # the caller's operation creates the file or reports the error
-    original = readlink(path)
+    original, parent = readlink(path), os.path.dirname(path)
     try:
         mode = stat(original).st_mode
     except FileNotFoundError:
         mode = 0
-    if modes.S_ISDIR(mode):
-        names = listdir(original)
-        unlink(path)
-        mkdir(path)
-        for name in names:
-            symlink(os.path.join(original, name), os.path.join(path, name))
-    elif modes.S_ISREG(mode):
-        with real_open(original, "rb") as source:
-            unlink(path)
-            with real_open(path, "wb") as copy:
-                copy.writelines(iter(lambda: source.read(1 << 20), b""))
+    if modes.S_ISDIR(mode) or modes.S_ISREG(mode):
+        changed_at = stat(parent).st_mtime_ns
+        (_expand if modes.S_ISDIR(mode) else _copy)(original, path)
+        utime(path, ns=(ORIGINAL_NANOS, ORIGINAL_NANOS))
+        utime(parent, ns=(changed_at, changed_at))
     else:
         unlink(path)
+
+
+def is_own(real: str) -> bool:
+    """Whether a real path that exists leads to a file or directory of the node."""
+    while real.startswith(top + os.sep) and not modes.S_ISLNK(lstat(real).st_mode):
+        real = os.path.dirname(real)
+    return real == top
 
 
 def to_read(path: str) -> str:

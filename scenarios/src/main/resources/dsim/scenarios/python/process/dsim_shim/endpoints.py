@@ -29,6 +29,9 @@ _FAILURES = {
 
 descriptors: dict[int, Endpoint] = {}
 
+inheritable: set[int] = set()
+"""It has no effect, since no other program is started."""
+
 in_use: list[Endpoint] = []
 """The sockets on which calls of this process wait."""
 
@@ -63,6 +66,8 @@ class Endpoint:
         self.error = 0
         self.empty_reads = 0
         self.empty_read_at = -1
+        self.changes = 0  # for edge-triggered polling
+        self.is_pipe = False
         self.is_nonblocking = False
         self.is_listening = False
         self.is_connecting = False
@@ -80,6 +85,7 @@ class Endpoint:
         """Takes the lowest free descriptor."""
         descriptor = next(each for each in itertools.count(FIRST_DESCRIPTOR) if each not in descriptors)
         descriptors[descriptor] = _open[self.serial] = self
+        inheritable.discard(descriptor)
         self.references += 1
         return descriptor
 
@@ -150,17 +156,23 @@ class Endpoint:
             raise error(errno.EPIPE)
         if self.twin:
             self.twin.stream += data
+            self.twin.changes += 1
             return
         for start in range(0, len(data), WRITE_MAX):
             channel.send("write", self.number, data[start : start + WRITE_MAX].hex())
 
     def shut_writing(self) -> None:
         if self.twin:
-            self.twin.has_eof = True
+            self._end_twin(self.twin)
         elif self.kind == SOCK_STREAM:
             channel.send("shutdown", self.number)
         self.is_shut = True
         self.is_connected = not self.has_fin
+
+    @staticmethod
+    def _end_twin(twin: Endpoint) -> None:
+        twin.has_eof = True
+        twin.changes += 1
 
     def has_unread(self) -> bool:
         return bool(self.stream) or (self.number < 0 and not self.references)
@@ -178,7 +190,7 @@ class Endpoint:
         if _bound.pop(self.number, None):
             channel.send("close", self.number, int(resets))
         if self.twin:
-            self.twin.has_eof = True
+            self._end_twin(self.twin)
         self.number, self.is_listening = 0, False
         while self.backlog:
             self.backlog.popleft().unbind(resets=True)
@@ -231,13 +243,19 @@ EVENTS: dict[str, Callable[..., None]] = {
 
 
 def on_event(kind: str, number: str, *arguments: str) -> None:
-    EVENTS[kind](_bound[int(number)], *arguments)
+    endpoint = _bound[int(number)]
+    endpoint.changes += 1
+    EVENTS[kind](endpoint, *arguments)
 
 
 def lookup(descriptor: int) -> Endpoint:
     if descriptor not in descriptors:
         raise error(errno.EBADF)
     return descriptors[descriptor]
+
+
+def set_inheritable(descriptor: int, is_inheritable: bool) -> None:
+    (inheritable.add if is_inheritable else inheritable.discard)(descriptor)
 
 
 def close(descriptor: int) -> None:

@@ -15,7 +15,7 @@ from os import chdir, listdir, stat
 from os import open as real_os_open
 from typing import Any
 
-from . import disk, reports, terminal
+from . import disk, endpoints, originals, reports, terminal, timestamps
 from .patching import after_import, hide, replace
 
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
@@ -25,10 +25,21 @@ _HIDDEN = ("dsim-runs", "__pycache__")
 
 _STANDARD_STREAMS = {0: 0, 1: 1, 2: 2, "/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
-_EPOCH = 946_684_800.0
+_RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 
-_written_at: dict[str, float] = {}
 _open_files: list[weakref.ref[Any]] = []
+
+
+def to_write(path: str) -> str:
+    """The real path for an operation that changes an entry of the node's disk."""
+    if disk.is_device(disk.to_read(path)):
+        reports.unsupported("changing " + disk.absolute(path))
+    timestamps.settle()
+    real = disk.to_write(path)
+    originals.follow_copies()
+    if real:
+        timestamps.before_change(real)
+    return real
 
 
 def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *names: str) -> Callable[..., Any]:
@@ -38,8 +49,10 @@ def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *nam
         if any(name.endswith("dir_fd") and value is not None for name, value in options.items()):
             reports.unsupported(f"os.{function.__name__} with dir_fd")
         options.pop("follow_symlinks", None)  # the links of the disk are not the program's
-        paths = [*args[: len(names)], *(options.pop(name) for name in names if name in options)]
+        paths = [*args[: len(names)], *(options.pop(name) for name in (*names, "fd") if name in options)]
         try:
+            if translate is to_write and paths and isinstance(paths[0], int):
+                originals.make_own(paths[0], "os." + function.__name__)
             real = [path if isinstance(path, int) else translate(os.fsdecode(path)) for path in paths]
             return function(*real, *args[len(names) :], **options)
         except OSError as error:
@@ -50,27 +63,38 @@ def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *nam
     return call
 
 
-def _report_input(path: str) -> None:
+def report_input(path: str) -> None:
     if disk.is_original(path) and not disk.is_device(path):
         reports.input_file(disk.absolute(path))
 
 
 def _os_open(path: Any, flags: int, mode: int = 0o666, **options: Any) -> Any:
+    name = os.fsdecode(path)
+    real = disk.to_read(name)
+    if real in _RANDOM_DEVICES:
+        reports.warn_of_randomness(real)
     if not flags & (os.O_TRUNC | os.O_WRONLY):
-        _report_input(os.fsdecode(path))
-    if flags & WRITE_FLAGS:
-        _written_at[disk.to_read(os.fsdecode(path))] = time.time()
-    translate = disk.to_write if flags & WRITE_FLAGS else disk.to_read
-    return _on_disk(real_os_open, translate, "path")(path, flags & ~os.O_NOFOLLOW, mode, **options)
+        report_input(name)
+    opened_nanos = time.time_ns() if flags & WRITE_FLAGS else 0
+    is_changing = flags & WRITE_FLAGS and real not in disk.WRITABLE_DEVICES
+    open_on_disk = _on_disk(real_os_open, to_write if is_changing else disk.to_read, "path")
+    descriptor = open_on_disk(path, flags & ~os.O_NOFOLLOW, mode, **options)
+    originals.on_open(descriptor, name, real)
+    if is_changing:
+        timestamps.add_writer(descriptor, real, opened_nanos)
+    return descriptor
 
 
 def _stat(path: Any, **options: Any) -> os.stat_result:
-    """The times of a file are when this process last opened it for writing, or else the beginning of the run."""
-    real, seconds = stat(path, **options), _written_at.get(path, _EPOCH)
+    """All three times of a file are that of its last modification."""
+    real = stat(path, **options)
+    is_own = originals.is_own(path) if isinstance(path, int) else disk.is_own(path)
+    seconds = (timestamps.of_own(path) if is_own else disk.ORIGINAL_NANOS) / 1e9
+    links = real.st_nlink - (disk.hidden_links(real) if is_own else 0)
     fields = {name: getattr(real, name) for name in ("st_blksize", "st_blocks", "st_rdev")}
     for name in ("st_atime", "st_mtime", "st_ctime"):
         fields.update({name: seconds, name + "_ns": round(seconds * 1e9)})
-    return os.stat_result((*real[:7], *[int(seconds)] * 3), fields)
+    return os.stat_result((*real[:3], links, *real[4:7], *[int(seconds)] * 3), fields)
 
 
 class LogFile(io.TextIOWrapper):
@@ -100,6 +124,8 @@ def _open(
 ) -> Any:
     if isinstance(file, (int, str)) and file in _STANDARD_STREAMS:
         return (terminal.Device if "b" in mode else terminal.text_stream)(_STANDARD_STREAMS[file])
+    if isinstance(file, int) and file in endpoints.descriptors:
+        reports.unsupported("open on a socket or pipe")
     opened: Any = real_open(file, mode, buffering, encoding, errors, newline, closefd, opener or _os_open)
     if not opened.writable():
         return opened
@@ -171,17 +197,22 @@ def _readlink(path: Any) -> str:
     raise OSError(errno.EINVAL, os.strerror(errno.EINVAL), path)
 
 
-def _redirect_databases(sqlite: Any) -> None:
-    connect = sqlite.connect
+def _redirect_history(readline: Any) -> None:
+    read, write, append = (getattr(readline, verb + "_history_file", None) for verb in ("read", "write", "append"))
 
-    def on_disk(database: Any, *args: Any, **options: Any) -> Any:
-        name = os.fsdecode(database)
-        if name.startswith("file:"):
-            reports.unsupported("sqlite3.connect with a URI")
-        _report_input(name)
-        return connect(name if name == ":memory:" else disk.to_write(name), *args, **options)
+    def on_disk(function: Any, translate: Callable[[str], str], path: Any) -> None:
+        _on_disk(function, translate, "path")(os.path.expanduser("~/.history") if path is None else path)
 
-    replace(sqlite, connect=on_disk)
+    replace(
+        readline,
+        read_history_file=lambda path=None: on_disk(read, disk.to_read, path),
+        write_history_file=lambda path=None: on_disk(write, to_write, path),
+    )
+    if append:
+        replace(
+            readline,
+            append_history_file=lambda count, path=None: on_disk(lambda real: append(count, real), to_write, path),
+        )
 
 
 def flush_all() -> None:
@@ -192,7 +223,7 @@ def flush_all() -> None:
                 file.flush()
 
 
-def _once_mounted(real: Callable[..., Any], simulated: Callable[..., Any]) -> Callable[..., Any]:
+def once_mounted(real: Callable[..., Any], simulated: Callable[..., Any]) -> Callable[..., Any]:
     """The server imports modules that store these functions, but itself works on the real file system."""
     return lambda *args, **options: (simulated if disk.is_mounted() else real)(*args, **options)
 
@@ -204,20 +235,21 @@ def install() -> None:
         "scandir": Scan,
         "chdir": _chdir,
         "getcwd": lambda: disk.cwd,
+        "getcwdb": lambda: os.fsencode(disk.cwd),
+        "sync": lambda: None,
         "readlink": _readlink,
         **dict.fromkeys(("stat", "lstat", "fstat"), _on_disk(_stat, disk.to_read, "path")),
         "listxattr": lambda *_args, **_options: [],
     }
-    for name in ("access", "statvfs"):
-        simulated[name] = _on_disk(getattr(os, name), disk.to_read, "path")
-    for name in ("mkdir", "rmdir", "remove", "unlink", "chmod", "chown", "utime", "truncate"):
-        simulated[name] = _on_disk(getattr(os, name), disk.to_write, "path")
-    for name in ("rename", "replace", "link"):
-        simulated[name] = _on_disk(getattr(os, name), disk.to_write, "src", "dst")
-    for name in ("symlink", "mkfifo", "mknod", "fchdir", "setxattr", "removexattr"):
-        simulated[name] = reports.refusal("os." + name)
-    replace(os, **{name: _once_mounted(vars(os)[name], call) for name, call in simulated.items() if name in vars(os)})
+    for names, translate, parameters in (
+        ("access statvfs pathconf getxattr", disk.to_read, ("path",)),
+        ("mkdir rmdir remove unlink utime truncate chmod fchmod lchmod chown fchown lchown", to_write, ("path",)),
+        ("rename replace link", to_write, ("src", "dst")),
+    ):
+        for name in filter(vars(os).__contains__, names.split()):
+            simulated[name] = _on_disk(getattr(os, name), translate, *parameters)
+    replace(os, **{name: once_mounted(vars(os)[name], call) for name, call in simulated.items() if name in vars(os)})
     for module in (builtins, io):
-        replace(module, open=_once_mounted(real_open, _open))
+        replace(module, open=once_mounted(real_open, _open))
     hide("_dbm", "_gdbm", "dbm.sqlite3")  # they open files themselves; `shelve` then uses `dbm.dumb`
-    after_import("sqlite3.dbapi2", _redirect_databases)
+    after_import("readline", _redirect_history)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import _posixsubprocess
-import signal
 import sys
 from importlib.machinery import PathFinder
 from typing import Any
@@ -16,6 +15,12 @@ _EVENTS = frozenset((
     "os.kill", "os.killpg", "signal.pthread_kill",
 ))  # fmt: skip
 
+_REDIRECTED_EVENTS = frozenset((
+    "os.fork", "os.chflags", "os.chmod", "os.chown", "os.link", "os.mkdir", "os.remove", "os.removexattr", "os.rename",
+    "os.rmdir", "os.setxattr", "os.symlink", "os.truncate", "os.utime",
+))  # fmt: skip
+"""Only the shim may make these calls. A program could reach them by the module `posix`."""
+
 _NATIVE_PACKAGES = frozenset((
     "zmq", "grpc", "gevent", "eventlet", "uvloop", "pycurl", "pycares", "pynng", "mpi4py", "psycopg", "psycopg2",
     "MySQLdb", "confluent_kafka",
@@ -23,11 +28,16 @@ _NATIVE_PACKAGES = frozenset((
 """They have sockets or threads of their own."""
 
 
+def _is_redirected(event: str, arguments: tuple[Any, ...], caller: Any) -> bool:
+    """A descriptor that can truncate a file was opened for writing, and so leads to a copy."""
+    return files.is_redirected(caller) or (event == "os.truncate" and isinstance(arguments[0], int))
+
+
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in _EVENTS:
         reports.unsupported(event)
-    elif event == "os.fork" and not files.is_redirected(sys._getframe(1)):
-        reports.unsupported("posix.fork")
+    elif event in _REDIRECTED_EVENTS and not _is_redirected(event, arguments, sys._getframe(1)):
+        reports.unsupported(event.replace("os.", "posix."))
     elif event == "import" and (package := arguments[0].partition(".")[0]) in _NATIVE_PACKAGES:
         if PathFinder.find_spec(package):  # else the import fails, which libraries that merely try it expect
             reports.unsupported("import " + arguments[0])
@@ -42,7 +52,7 @@ def _refuse(module: str, cls: str, method: str, call: str) -> None:
 
 def start() -> None:
     replace(_posixsubprocess, fork_exec=reports.refusal("starting a process"))
-    replace(signal, sigwait=reports.refusal("signal.sigwait"))
+    after_import("_posixshmem", lambda shm: replace(shm, shm_open=reports.refusal("multiprocessing.shared_memory")))
     _refuse("ssl", "SSLContext", "wrap_socket", "ssl.SSLContext.wrap_socket")
     _refuse("ssl", "SSLContext", "wrap_bio", "ssl.SSLContext.wrap_bio")
     _refuse("tkinter", "Tk", "__init__", "tkinter.Tk")

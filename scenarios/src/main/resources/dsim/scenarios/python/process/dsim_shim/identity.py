@@ -1,4 +1,9 @@
-"""Serial numbers in the place of memory addresses, which would decide the order of sets."""
+"""Serial numbers in the place of memory addresses, which would decide the order of sets.
+
+`object` itself gets another `__hash__` and `__repr__`, so every later class has them and keeps its own attributes.
+The program sees the numbers of its own objects, also by `id`. All others are counted apart, so that what a library
+does leaves those numbers as they are.
+"""
 
 from __future__ import annotations
 
@@ -8,10 +13,11 @@ import re
 import sys
 import weakref
 from builtins import id as address_of
+from types import FunctionType, MethodType
 from typing import Any
 
-from . import reports
-from .patching import after_import, hide
+from . import native, reports
+from .patching import after_import, hide, replace_in_c_class
 
 _LIBRARY_MODULES = (
     "threading",
@@ -33,44 +39,63 @@ _LIBRARY_MODULES = (
 _SENDS_IDS = re.compile("/rpyc/|/multiprocessing/managers")
 """They name remote objects by their `id`."""
 
-_serials = itertools.count(1)
-_numbers: dict[int, tuple[int, object]] = {}
+_HASH_SLOT, _HASH_SLOT_ID = 15, 59
+"""The index of `tp_hash` among the words of a type object, and the constant `Py_tp_hash`."""
+
+_address_repr = object.__repr__
 
 
-def _number(thing: object) -> int:
-    address = address_of(thing)
-    if address not in _numbers:
-        try:
-            reference: object = weakref.ref(thing, lambda _: _numbers.pop(address))
-        except TypeError:
-            reference = thing  # kept alive, so that its address is not used again
-        _numbers[address] = next(_serials), reference
-    return _numbers[address][0]
+class Numbering:
+    def __init__(self, first: int) -> None:
+        self.serials = itertools.count(first)
+        self._numbers: dict[int, tuple[int, object]] = {}
+
+    def of(self, thing: object) -> int:
+        address = address_of(thing)
+        if address not in self._numbers:
+            try:
+                reference: object = weakref.ref(thing, lambda _: self._numbers.pop(address))
+            except TypeError:
+                reference = thing  # kept alive, so that its address is not used again
+            self._numbers[address] = next(self.serials), reference
+        return self._numbers[address][0]
+
+
+_visible = Numbering(1)
+_others = Numbering(1)
+
+_visible_classes: dict[str, weakref.WeakValueDictionary[int, type]] = {
+    "__hash__": weakref.WeakValueDictionary(),
+    "__repr__": weakref.WeakValueDictionary(),
+}
+"""The classes, by address, for whose objects a method uses the visible numbers."""
+
+
+def _is_visible(thing: object, method: str) -> bool:
+    classes = _visible_classes[method]
+    return any(address_of(base) in classes for base in type(thing).__mro__[:-1])
 
 
 def _hash(thing: object) -> int:
-    for base in type(thing).__mro__[:-1]:  # a later base class, such as tuple, may hash by value
-        method = vars(base).get("__hash__", _hash)
-        if method is not _hash and type(thing).__hash__ is _hash:
-            return int(method(thing))
-    return _number(thing)
+    return (_visible if _is_visible(thing, "__hash__") else _others).of(thing)
+
+
+def _hash_method(method: MethodType) -> int:
+    return hash((_others.of(method.__self__), method.__func__))
 
 
 def _repr(thing: object) -> str:
-    cls = type(thing)
-    for base in cls.__mro__[:-1]:
-        method = vars(base).get("__repr__", _repr)
-        if method is not _repr and cls.__repr__ is _repr:
-            return str(method(thing))
-    return f"<{cls.__module__}.{cls.__qualname__} object at {_number(thing):#x}>"
+    if not _is_visible(thing, "__repr__"):
+        return _address_repr(thing)
+    return f"<{type(thing).__module__}.{type(thing).__qualname__} object at {_visible.of(thing):#x}>"
 
 
 def stabilize(cls: Any) -> Any:
-    """Decorates a class: replaces the `hash` and `repr` that it has from `object`."""
+    """Decorates a class: the `hash` and `repr` that it has from `object` use the visible numbers."""
     if isinstance(cls, type):
-        for name, method in (("__hash__", _hash), ("__repr__", _repr)):
+        for name, classes in _visible_classes.items():
             if getattr(cls, name) is getattr(object, name):
-                setattr(cls, name, method)
+                classes[address_of(cls)] = cls
     return cls
 
 
@@ -80,20 +105,49 @@ def _stabilize_module(module: Any) -> None:
             stabilize(value)
 
 
+def _has_visible_hash(cls: type) -> bool:
+    """Whether the class is or extends a stabilized one, with no `__hash__` of its own in between."""
+    for base in cls.__mro__:
+        if address_of(base) in _visible_classes["__hash__"]:
+            return True
+        if "__hash__" in vars(base):
+            break
+    return False
+
+
 def _id(thing: object) -> int:
     caller = sys._getframe(1).f_code.co_filename
-    is_numbered = type(thing).__hash__ is _hash or reports.is_program(caller) or _SENDS_IDS.search(caller)
-    return _number(thing) if is_numbered else address_of(thing)
+    is_numbered = _has_visible_hash(type(thing)) or reports.is_program(caller) or _SENDS_IDS.search(caller)
+    return _visible.of(thing) if is_numbered else address_of(thing)
+
+
+def _number_callables() -> None:
+    """Types written in C do not look `__hash__` up. These two get the slot of a Python class, which does."""
+
+    def words(cls: type) -> Any:
+        return (native.ctypes.c_void_p * (_HASH_SLOT + 1)).from_address(address_of(cls))
+
+    probe = type("Probe", (), {})
+    get_slot = native.ctypes.pythonapi["PyType_GetSlot"]
+    get_slot.restype = native.ctypes.c_void_p
+    slot = get_slot(native.ctypes.py_object(probe), _HASH_SLOT_ID)
+    if words(probe)[_HASH_SLOT] == slot:  # else this build has another layout
+        replace_in_c_class(FunctionType, __hash__=lambda function: _others.of(function))
+        replace_in_c_class(MethodType, __hash__=_hash_method)
+        words(FunctionType)[_HASH_SLOT] = words(MethodType)[_HASH_SLOT] = slot
 
 
 def start(seed: int) -> None:
     """Numbers differ between processes, as addresses do."""
-    global _serials
-    _serials = itertools.count((1 << 24) + seed % (1 << 24))
+    _visible.serials = itertools.count((1 << 24) + seed % (1 << 24))
+    _others.serials = itertools.count((1 << 25) + seed % (1 << 24))
 
 
 def install() -> None:
     hide("_asyncio")
     vars(builtins)["id"] = _id
+    replace_in_c_class(object, __hash__=_hash, __repr__=_repr)
+    if native.ctypes:
+        _number_callables()
     for name in _LIBRARY_MODULES:
         after_import(name, _stabilize_module)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import builtins
 import hashlib
+import importlib.util
 import marshal
 import os
 import runpy
@@ -15,11 +16,12 @@ from builtins import open as real_open
 from importlib.machinery import SourceFileLoader
 from os import getpid, listdir, rename
 
-from . import identity, patching, reports, scheduler
+from . import channel, identity, patching, reports, scheduler
 
 _ALWAYS_LOADED = frozenset(("os", "io", "abc", "codecs", "site", "stat", "__main__", *sys.builtin_module_names))
 
-_cache = ""
+cache = ""
+"""The directory with the compiled sources of all nodes."""
 
 
 def _compile(source: bytes, path: str) -> types.CodeType:
@@ -30,14 +32,15 @@ def _compile(source: bytes, path: str) -> types.CodeType:
             if isinstance(node, ast.While):
                 node.body.insert(0, ast.Expr(ast.Call(ast.Name("__dsim_round__", ast.Load()), [], [])))
             elif isinstance(node, ast.ClassDef):
-                node.decorator_list.insert(0, ast.Name("__dsim_class__", ast.Load()))
+                first = (*node.decorator_list, node)[0]
+                node.decorator_list.insert(0, ast.copy_location(ast.Name("__dsim_class__", ast.Load()), first))
         return compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
 
 
 def _load(path: str) -> types.CodeType:
     with real_open(path, "rb") as file:
         source = file.read()
-    cached = os.path.join(_cache, hashlib.sha256(os.fsencode(path) + source).hexdigest())
+    cached = os.path.join(cache, hashlib.sha256(os.fsencode(path) + source).hexdigest())
     if not os.path.exists(cached):
         draft = f"{cached}.{getpid()}"
         with real_open(draft, "wb") as output:
@@ -48,24 +51,38 @@ def _load(path: str) -> types.CodeType:
     return code
 
 
+def _is_missing(module_name: str) -> bool:
+    """Imports the packages above the module, as running it does."""
+    try:
+        spec = importlib.util.find_spec(module_name)
+    except ModuleNotFoundError as error:
+        if not f"{module_name}.".startswith(f"{error.name}."):
+            raise
+        return True
+    return spec is None or (spec.submodule_search_locations is not None and _is_missing(module_name + ".__main__"))
+
+
 def run_main(path: str, module_name: str, arguments: list[str]) -> None:
-    """Runs a file as `python PATH` does, or with a module name as `python -m NAME` does."""
-    sys.argv = [os.path.relpath(path), *arguments]
+    """Runs a file as `python PATH` does, or with a module name as `python -m NAME` does. Its path may be unknown."""
+    sys.argv = [os.path.relpath(path) if path else "-m", *arguments]
     sys.path.insert(0, os.getcwd() if module_name else os.path.dirname(path))
     for name in listdir(sys.path[0]):
         if name.endswith(".py") and name[:-3] not in _ALWAYS_LOADED:
             patching.forget(name[:-3])
     main = sys.modules["__main__"] = types.ModuleType("__main__")
     vars(main).update(__file__=path, __builtins__=builtins)
-    if module_name:
-        vars(runpy)["_run_module_as_main"](module_name)
-    else:
+    if not module_name:
         exec(_load(path), vars(main))
+    elif not path and _is_missing(module_name):
+        channel.send_last("missing")
+    else:
+        vars(runpy)["_run_module_as_main"](module_name)
 
 
-def install(cache: str) -> None:
-    global _cache
-    _cache = cache
+def install(directory: str) -> None:
+    global cache
+    cache = directory
+    os.mkdir(cache)
     load_library = SourceFileLoader.get_code
 
     def get_code(loader: SourceFileLoader, name: str) -> types.CodeType | None:

@@ -96,7 +96,3 @@ def install() -> None:
     after_import("multiprocessing.context", _always_fork)
     after_import("multiprocessing.process", _report_exceptions)
     after_import("multiprocessing.connection", lambda connection: replace(connection, default_family="AF_INET"))
-    after_import(
-        "multiprocessing.resource_tracker",
-        lambda tracker: replace(tracker, register=reports.refusal("multiprocessing.shared_memory")),
-    )

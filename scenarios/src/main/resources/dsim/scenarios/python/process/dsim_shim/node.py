@@ -16,6 +16,8 @@ from typing import Any, NoReturn
 from . import (
     channel,
     clock,
+    confinement,
+    databases,
     descriptors,
     disk,
     endpoints,
@@ -26,6 +28,7 @@ from . import (
     loader,
     names,
     processes,
+    relatives,
     reports,
     scheduler,
     signals,
@@ -75,12 +78,14 @@ def _prepare(setup: dict[str, Any]) -> None:
         sys.path[:0] = map(os.path.abspath, modules.split(os.pathsep))
     time.tzset()
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
-    disk.mount(setup["disk"], setup["cwd"], is_shared=setup["shared"])
+    disk.mount(setup["disk"], setup["cwd"], shared=setup["shared"])
+    confinement.start((setup["disk"], setup["stacks"], loader.cache))
+    clock.restarted_nanos = int(setup["restarted"])
     scheduler.start(int(setup["seed"]), processes.idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
     processes.start(setup["stacks"], _idle, signals.deliver)
-    for module in (threads, terminal, descriptors, signals, guard):
+    for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()
 
 

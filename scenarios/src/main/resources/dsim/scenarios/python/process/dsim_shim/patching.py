@@ -6,7 +6,7 @@ import gc
 import sys
 import types
 from collections.abc import Callable
-from importlib.machinery import SourceFileLoader
+from importlib.machinery import BuiltinImporter, ExtensionFileLoader, SourceFileLoader
 from typing import Any
 
 _hooks: dict[str, list[Callable[[Any], None]]] = {}
@@ -56,12 +56,17 @@ def forget(name: str) -> None:
     sys.modules.pop(name, None)
 
 
-def install() -> None:
-    execute = SourceFileLoader.exec_module
-
-    def exec_module(loader: SourceFileLoader, module: types.ModuleType) -> None:
-        execute(loader, module)
+def _with_hooks(execute: Callable[..., None]) -> Callable[..., None]:
+    def exec_module(*loader_and_module: Any) -> None:
+        execute(*loader_and_module)
+        module = loader_and_module[-1]
         for hook in _hooks.pop(module.__name__, ()):
             hook(module)
 
-    replace(SourceFileLoader, exec_module=exec_module)
+    return exec_module
+
+
+def install() -> None:
+    for loader in (SourceFileLoader, ExtensionFileLoader):
+        replace(loader, exec_module=_with_hooks(loader.exec_module))
+    replace(BuiltinImporter, exec_module=staticmethod(_with_hooks(BuiltinImporter.exec_module)))

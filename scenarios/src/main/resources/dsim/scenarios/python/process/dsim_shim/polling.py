@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import errno
+import operator
 import select
 from collections.abc import Callable, Iterable
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any
 
-from . import endpoints, scheduler, terminal
+from . import endpoints, reports, scheduler, terminal
 from .patching import replace
+
+POLLRDHUP, EPOLLONESHOT, EPOLLET = 1 << 13, 1 << 30, 1 << 31
 
 
 def _descriptor(file: Any) -> int:
@@ -28,6 +31,7 @@ def _events(descriptor: int) -> int:
             | POLLOUT * endpoint.is_writable()
             | POLLERR * bool(endpoint.error)
             | POLLHUP * endpoint.is_idle()
+            | POLLRDHUP * endpoint.has_eof
         )
     if descriptor == 0:
         return POLLIN * bool(terminal.keyboard.typed)
@@ -80,35 +84,87 @@ class Poll:
         return self._ready(POLLNVAL)
 
 
-class Epoll(Poll):
-    """Level-triggered. Unlike `poll`, it ignores a socket that was closed, even if another gets its descriptor."""
+class Interest:
+    """A socket in an `Epoll`."""
 
+    def __init__(self, descriptor: int, mask: int) -> None:
+        self.descriptor = descriptor
+        self.endpoint = endpoints.descriptors.get(descriptor)
+        self.mask = mask | POLLERR | POLLHUP
+        self.reported_at = -1  # the number of changes of the socket
+
+    def is_open(self) -> bool:
+        """Closing removes a socket, even if another gets its descriptor."""
+        return self.endpoint is endpoints.descriptors.get(self.descriptor)
+
+    def _changes(self) -> int:
+        return self.endpoint.changes if self.endpoint else terminal.keyboard.lines
+
+    def events(self) -> int:
+        if not self.is_open() or (self.mask & EPOLLET and self.reported_at == self._changes()):
+            return 0
+        return _events(self.descriptor) & self.mask
+
+    def report(self) -> tuple[int, int]:
+        events, self.reported_at = self.events(), self._changes()
+        if self.mask & EPOLLONESHOT:
+            self.mask = 0
+        return self.descriptor, events
+
+
+class Epoll:
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
-        super().__init__()
-        self._registered: dict[int, endpoints.Endpoint | None] = {}
+        if operator.index(sizehint) <= 0 and sizehint != -1:
+            raise ValueError("negative sizehint")
+        self._interests: dict[int, Interest] = {}
         self.closed = False
 
-    def register(self, fd: object, eventmask: int = POLLIN | POLLPRI | POLLOUT) -> None:
-        super().register(fd, eventmask)
-        self._registered[_descriptor(fd)] = endpoints.descriptors.get(_descriptor(fd))
+    def _has(self, fd: object) -> bool:
+        self.__enter__()
+        if _events(_descriptor(fd)) == POLLNVAL:
+            raise endpoints.error(errno.EBADF)
+        return _descriptor(fd) in self._interests and self._interests[_descriptor(fd)].is_open()
 
-    def _ready(self, also: int = 0) -> list[tuple[int, int]]:
-        return [
-            (fd, events) for fd, events in super()._ready() if self._registered[fd] is endpoints.descriptors.get(fd)
-        ]
+    def register(self, fd: object, eventmask: int = POLLIN | POLLPRI | POLLOUT) -> None:
+        if self._has(fd):
+            raise endpoints.error(errno.EEXIST)
+        self._interests[_descriptor(fd)] = Interest(_descriptor(fd), eventmask)
+
+    def modify(self, fd: object, eventmask: int) -> None:
+        if not self._has(fd):
+            raise endpoints.error(errno.ENOENT)
+        self._interests[_descriptor(fd)] = Interest(_descriptor(fd), eventmask)
+
+    def unregister(self, fd: object) -> None:
+        try:
+            if not self._has(fd):
+                raise endpoints.error(errno.ENOENT)
+        finally:
+            self._interests.pop(_descriptor(fd), None)
+
+    def _ready(self) -> list[Interest]:
+        return [interest for interest in self._interests.values() if interest.events()]
 
     def poll(self, timeout: float | None = None, maxevents: int = -1) -> list[tuple[int, int]]:
+        self.__enter__()
+        if maxevents < 1 and maxevents != -1:
+            raise ValueError(f"maxevents must be greater than 0, got {maxevents}")
         _wait(self._ready, None if timeout is None or timeout < 0 else timeout)
-        return self._ready()[: maxevents if maxevents > 0 else None]
+        return [interest.report() for interest in self._ready()[: maxevents if maxevents > 0 else None]]
 
     def close(self) -> None:
         self.closed = True
 
     def __enter__(self) -> Epoll:
+        if self.closed:
+            raise ValueError("I/O operation on closed epoll object")
         return self
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+    fileno = reports.refusal("select.epoll.fileno")
+    fromfd = reports.refusal("select.epoll.fromfd")
 
 
 def install() -> None:

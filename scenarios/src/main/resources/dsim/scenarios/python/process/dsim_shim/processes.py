@@ -5,7 +5,6 @@ A process whose threads all wait gives each of its children a turn, and then ret
 
 from __future__ import annotations
 
-import errno
 import faulthandler
 import io
 import os
@@ -15,17 +14,20 @@ from collections.abc import Callable
 from os import _exit, close, fork, getpid, pipe, waitpid
 from typing import NoReturn
 
-from . import channel, clock, endpoints, entropy, scheduler, terminal, threads
+from . import channel, clock, endpoints, entropy, locks, originals, scheduler, terminal, threads, timestamps
 from .patching import replace
 
 PROCESSES_MAX = 100
+INIT = 1
 
 
 class Entry:
     """A row of the table of processes."""
 
-    def __init__(self, parent: int) -> None:
+    def __init__(self, parent: int, group: int, session: int) -> None:
         self.parent = parent  # 0 once the parent has waited for it
+        self.group = group
+        self.session = session
         self.signals: list[int] = []
         self.exit_code: int | None = None  # negative for a signal
 
@@ -77,6 +79,7 @@ _on_signal: Callable[[int], None]
 
 def idle(deadline: int) -> None:
     """Lets the others run. Returns when something may have changed for this process."""
+    timestamps.settle()
     switches = scheduler.switches
     deadlines = [deadline, *map(_run_child, list(_children))]
     if scheduler.switches == switches:
@@ -86,6 +89,7 @@ def idle(deadline: int) -> None:
             _parent.await_turn()
         else:
             _await_dsim(earliest)
+    originals.follow_copies()
     _take_signals()
 
 
@@ -105,11 +109,25 @@ def _run_child(child: Relative) -> int:
     return -1
 
 
+def _leave_table(exit_code: int) -> None:
+    """The parent gets SIGCHLD, and `init` adopts the children."""
+    table[_pid].exit_code = exit_code
+    if parent := table.get(table[_pid].parent):
+        parent.signals.append(int(signal.SIGCHLD))
+    for entry in table.values():
+        if entry.parent == _pid:
+            entry.parent = INIT
+        if entry.parent == INIT and entry.exit_code is not None:
+            entry.parent = 0
+
+
 def end(exit_code: int) -> NoReturn:
     """Ends this process. The real one stays as long as it has to pass turns on."""
     terminal.screen.end_line()
-    table[_pid].exit_code = exit_code
+    timestamps.settle()
+    _leave_table(exit_code)
     if _parent or _children:
+        locks.release_all()
         endpoints.close_all()
         scheduler.switches += 1
     while _children:
@@ -125,7 +143,7 @@ def _fork() -> int:
     if sum(entry.exit_code is None for entry in table.values()) >= PROCESSES_MAX:
         channel.send_last("limit", channel.encode(f"has more than {PROCESSES_MAX} processes"))
     pid, seed = max(table) + 1, entropy.draw_seed()
-    table[pid] = Entry(_pid)
+    table[pid] = Entry(_pid, table[_pid].group, table[_pid].session)
     endpoints.share_descriptors()
     channel.flush()
     (from_parent, to_child), (from_child, to_parent) = pipe(), pipe()
@@ -146,6 +164,7 @@ def _fork() -> int:
     threads.forget_others()
     _parent.await_turn()
     scheduler.switches += 1
+    originals.follow_copies()
     _take_signals()
     return 0
 
@@ -154,29 +173,14 @@ def _become(pid: int) -> None:
     """dsim sends SIGTERM to a process that does not answer, and reads from a file where it was."""
     global _pid
     _pid = pid
-    faulthandler.register(signal.SIGTERM, io.FileIO(f"{_stacks}{getpid()}", "w"), chain=True)
-
-
-def _waitpid(pid: int, options: int) -> tuple[int, int]:
-    children = [each for each, entry in table.items() if entry.parent == _pid and (pid <= 0 or each == pid)]
-    if not children:
-        raise endpoints.error(errno.ECHILD)
-
-    def ended() -> list[tuple[int, int]]:
-        return [(each, code) for each in children if (code := table[each].exit_code) is not None]
-
-    if not scheduler.wait(ended, 0 if options & os.WNOHANG else None):
-        return 0, 0
-    child, code = ended()[0]
-    table[child].parent = 0
-    return child, code << 8 if code >= 0 else -code
+    faulthandler.register(signal.SIGTERM, io.FileIO(f"{_stacks}/{getpid()}", "w"), chain=True)
 
 
 def start(stacks: str, await_dsim: Callable[[int], None], on_signal: Callable[[int], None]) -> None:
-    """`stacks` and a real process id give the name of a file."""
+    """`stacks` is a directory, with a file for each real process id."""
     global _stacks, _await_dsim, _on_signal
     _stacks, _await_dsim, _on_signal = stacks, await_dsim, on_signal
     _become(entropy.first_pid)
-    table[_pid] = Entry(1)
+    table[_pid] = Entry(INIT, _pid, INIT)
     replace(os, getpid=lambda: _pid, getppid=lambda: table[_pid].parent)
-    replace(os, fork=_fork, waitpid=_waitpid, wait=lambda: _waitpid(-1, 0), _exit=lambda status: end(status & 0xFF))
+    replace(os, fork=_fork, _exit=lambda status: end(status & 0xFF), abort=lambda: end(-signal.SIGABRT))

@@ -64,6 +64,10 @@ def warn(text: str) -> None:
         channel.send("warning", portable(f"{where}: {text}"))
 
 
+def warn_of_randomness(source: str) -> None:
+    warn(f"{source} draws random numbers that do not follow from the seed, so the run may not replay")
+
+
 def input_file(path: str) -> None:
     """Reports a file that the run depends on, unless it belongs to the installation."""
     if is_program(path) and not path.startswith(_SYSTEM) and path != sys.executable:

@@ -130,6 +130,15 @@ def run_interrupts() -> None:
         current.interrupts.pop(0)()
 
 
+def raise_later(error: BaseException) -> None:
+    """Raises an exception in the current thread when it next waits."""
+
+    def throw() -> None:
+        raise error
+
+    current.interrupts.append(throw)
+
+
 def wait(condition: Callable[[], object] | None, seconds: float | None = None) -> bool:
     """Waits until the condition is true, at most for a time. Returns whether it is true."""
     deadline = None if seconds is None else now + max(1, round(min(seconds, LONGEST_WAIT_SECONDS) * 1e9))

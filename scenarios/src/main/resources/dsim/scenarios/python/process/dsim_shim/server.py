@@ -20,7 +20,24 @@ from os import _exit
 from select import select as real_select
 from typing import Any, NoReturn
 
-from . import channel, clock, entropy, files, identity, loader, names, patching, polling, reports, sockets, threads
+from . import (
+    calls,
+    channel,
+    clock,
+    confinement,
+    databases,
+    entropy,
+    files,
+    identity,
+    loader,
+    locks,
+    names,
+    patching,
+    polling,
+    reports,
+    sockets,
+    threads,
+)
 
 _PRELOADED = (
     "argparse", "concurrent.futures.thread", "csv", "dataclasses", "encodings.idna", "ipaddress", "pathlib", "pickle",
@@ -30,7 +47,10 @@ _PRELOADED = (
 
 def _prepare_library(directory: str) -> Any:
     """Returns the module `node`, which like some others imports parts of the library that must see the replacements."""
-    for module in (patching, clock, files, entropy, threads, names, sockets, polling, identity, reports):
+    for module in (
+        patching, identity, calls, clock, files, locks, databases, entropy, threads, names, sockets, polling, reports,
+        confinement,
+    ):  # fmt: skip
         module.install()
     for name in (".buffers", ".commands", ".multiprocess"):
         importlib.import_module(name, __package__).install()
@@ -39,7 +59,7 @@ def _prepare_library(directory: str) -> Any:
     site.main()  # only now, since installed packages may import anything
     for name in _PRELOADED:
         importlib.import_module(name)
-    loader.install(directory)
+    loader.install(os.path.join(directory, "cache"))
     gc.disable()
     gc.freeze()
     return node

@@ -4,20 +4,27 @@ from __future__ import annotations
 
 import _thread
 import errno
+import operator
 import os
 import signal
+from collections.abc import Iterable
 from typing import Any
 
-from . import endpoints, processes, reports, scheduler, threads
+from . import endpoints, processes, relatives, reports, scheduler, threads
 from .patching import replace
 
 _STOPPING = (signal.SIGSTOP, signal.SIGTSTP)
 _HARMLESS = (signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIGWINCH)
 
 _handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler}
+_masks: dict[scheduler.Task, set[int]] = {}
+_pending: set[int] = set()
+"""The signals that the main thread has blocked."""
+
 _handled = 0
 _alarms = 0
 _alarm_at = 0
+_alarm_interval = 0.0
 _wakeup_descriptor = -1
 
 
@@ -28,6 +35,12 @@ def _getsignal(number: int) -> Any:
 def _signal(number: int, handler: object) -> Any:
     if scheduler.current is not scheduler.main:
         raise ValueError("signal only works in main thread of the main interpreter")
+    if not 0 < operator.index(number) < signal.NSIG:
+        raise ValueError("signal number out of range")
+    if not (callable(handler) or handler in (signal.SIG_DFL, signal.SIG_IGN)):
+        raise TypeError("signal handler must be signal.SIG_IGN, signal.SIG_DFL, or a callable object")
+    if number in (signal.SIGKILL, signal.SIGSTOP):
+        raise endpoints.error(errno.EINVAL)
     previous, _handlers[number] = _getsignal(number), handler
     return previous
 
@@ -40,6 +53,9 @@ def _set_wakeup_fd(descriptor: int, **_: bool) -> int:
 
 def deliver(number: int) -> None:
     global _handled
+    if number in _masks.get(scheduler.main, ()):
+        _pending.add(number)
+        return
     handler = _getsignal(number)
     if handler == signal.SIG_DFL:
         if number in _STOPPING:
@@ -54,20 +70,39 @@ def deliver(number: int) -> None:
         scheduler.main.interrupts.append(lambda: handler(int(number), None))
 
 
-def _raise(number: int = signal.SIGINT) -> None:
+def _raise(number: int) -> None:
     deliver(number)
     scheduler.run_interrupts()
 
 
 def _kill(pid: int, number: int) -> None:
-    if pid not in processes.table:
-        reports.unsupported("os.kill of a process outside the node")
-    if not processes.table[pid].parent:
+    if pid > 0 or pid == -1:
+        relatives.entry(pid, "kill")
+    if not (receivers := relatives.select(pid)):
         raise endpoints.error(errno.ESRCH)
-    if number and pid == os.getpid():
+    for receiver in receivers:
+        if number and receiver != os.getpid():
+            processes.table[receiver].signals.append(int(number))
+    if number and os.getpid() in receivers:
         _raise(number)
-    elif number:
-        processes.table[pid].signals.append(int(number))
+
+
+def _pthread_kill(_ident: int, number: int) -> None:
+    """Python runs the handler in the main thread, whichever thread gets the signal."""
+    if number:
+        _raise(number)
+
+
+def _pthread_sigmask(how: int, numbers: Iterable[int]) -> set[int]:
+    previous, given = _masks.get(scheduler.current, set()), set(numbers) - {signal.SIGKILL, signal.SIGSTOP}
+    masks = {signal.SIG_BLOCK: previous | given, signal.SIG_UNBLOCK: previous - given, signal.SIG_SETMASK: given}
+    if how not in masks:
+        raise endpoints.error(errno.EINVAL)
+    _masks[scheduler.current] = masks[signal.Sigmasks(how)]
+    for number in sorted(_pending - _masks.get(scheduler.main, set())):
+        _pending.remove(number)
+        _raise(number)
+    return set(previous)
 
 
 def _pause() -> None:
@@ -76,19 +111,32 @@ def _pause() -> None:
 
 
 def _ring(alarm: int, seconds: float, interval: float) -> None:
+    global _alarm_at
     while seconds and not scheduler.wait(lambda: _alarms != alarm, seconds):
+        _alarm_at = scheduler.now + round(interval * 1e9)
         _raise(signal.SIGALRM)
         seconds = interval
 
 
-def _setitimer(which: int, seconds: float, interval: float = 0.0) -> tuple[float, float]:
-    global _alarms, _alarm_at
+def _getitimer(which: int) -> tuple[float, float]:
     if which != signal.ITIMER_REAL:
-        reports.unsupported("signal.setitimer on processor time")
-    left = max(0, _alarm_at - scheduler.now) / 1e9
-    _alarms, _alarm_at = _alarms + 1, scheduler.now + round(seconds * 1e9)
+        reports.unsupported("a timer of signal on processor time")
+    return max(0, _alarm_at - scheduler.now) / 1e9, _alarm_interval
+
+
+def _setitimer(which: int, seconds: float, interval: float = 0.0) -> tuple[float, float]:
+    global _alarms, _alarm_at, _alarm_interval
+    previous = _getitimer(which)
+    _alarms, _alarm_at, _alarm_interval = _alarms + 1, scheduler.now + round(seconds * 1e9), float(interval)
     threads.start_daemon(_ring, (_alarms, seconds, interval))
-    return left, 0.0
+    return previous
+
+
+def _interrupt_main(number: int = signal.SIGINT) -> None:
+    if not 0 < number < signal.NSIG:
+        raise ValueError("signal number out of range")
+    if callable(_getsignal(number)):
+        _raise(number)
 
 
 def start() -> None:
@@ -98,9 +146,14 @@ def start() -> None:
         getsignal=_getsignal,
         set_wakeup_fd=_set_wakeup_fd,
         raise_signal=_raise,
+        pthread_kill=_pthread_kill,
+        pthread_sigmask=_pthread_sigmask,
+        sigpending=lambda: set(_pending),
+        siginterrupt=lambda _number, _flag: None,
         pause=_pause,
+        getitimer=_getitimer,
         setitimer=_setitimer,
         alarm=lambda seconds: round(_setitimer(signal.ITIMER_REAL, seconds)[0]),
     )
-    replace(os, kill=_kill)
-    replace(_thread, interrupt_main=_raise)
+    replace(os, kill=_kill, killpg=lambda group, number: _kill(-group, number))
+    replace(_thread, interrupt_main=_interrupt_main)

@@ -19,7 +19,10 @@ SEND_WORK = 10
 EMPTY_READS_MAX = 3
 
 HANDSHAKE_SECONDS = 1.0
-"""On loopback a handshake is over when `connect` returns. Programs rely on it, so their next call waits for it."""
+"""On loopback a handshake is over when `connect` returns. Programs rely on it, so their next call waits for it.
+
+A non-blocking call does not wait for a handshake that has lost a segment.
+"""
 
 _NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
 _KIND_FLAGS = _NONBLOCK | getattr(_socket, "SOCK_CLOEXEC", 0)
@@ -30,6 +33,16 @@ def _bytes(data: Any) -> bytes:
         return bytes(memoryview(data))
     except TypeError:
         raise TypeError(f"a bytes-like object is required, not '{type(data).__name__}'") from None
+
+
+def scatter(data: bytes, views: Iterable[memoryview]) -> int:
+    """Fills buffers one after the other."""
+    start = 0
+    for view in views:
+        part = data[start : start + len(view)]
+        view[: len(part)] = part
+        start += len(part)
+    return start
 
 
 class Socket:
@@ -58,7 +71,8 @@ class Socket:
 
     def __after_handshake(self) -> Endpoint:
         endpoint = self.__open()
-        scheduler.wait(lambda: not endpoint.is_connecting, HANDSHAKE_SECONDS)
+        if endpoint.is_connecting and not (endpoint.is_nonblocking and channel.ask("lost", endpoint.number)):
+            scheduler.wait(lambda: not endpoint.is_connecting, HANDSHAKE_SECONDS)
         return endpoint
 
     def __blocking(self, is_ready: Callable[[], object], action: Callable[[], Any], flags: int = 0) -> Any:
@@ -255,6 +269,11 @@ class Socket:
         data, sender = Socket.recvfrom(self, size, flags)
         return data, [], 0, sender
 
+    def recvmsg_into(self, buffers: Iterable[Any], ancillary: int = 0, flags: int = 0) -> tuple[Any, ...]:
+        views = [memoryview(buffer).cast("B") for buffer in buffers]
+        data, *rest = Socket.recvmsg(self, sum(map(len, views)), ancillary, flags)
+        return scatter(data, views), *rest
+
     # Properties
 
     def fileno(self) -> int:
@@ -351,12 +370,7 @@ def _socketpair(family: int = _socket.AF_UNIX, kind: int = SOCK_STREAM, _proto: 
 
 
 def _avoid_real_descriptors(socket: Any) -> None:
-    replace(
-        socket.socket,
-        sendfile=socket.socket._sendfile_use_send,
-        get_inheritable=lambda _socket: False,
-        set_inheritable=lambda _socket, _flag: None,
-    )
+    replace(socket.socket, sendfile=socket.socket._sendfile_use_send)
 
 
 def install() -> None:

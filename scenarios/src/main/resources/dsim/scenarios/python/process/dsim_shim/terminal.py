@@ -17,6 +17,7 @@ UNFINISHED_MAX = 1 << 14
 class Keyboard:
     def __init__(self) -> None:
         self.typed = bytearray()
+        self.lines = 0
         self.is_nonblocking = False
 
 
@@ -98,6 +99,7 @@ def text_stream(descriptor: int) -> io.TextIOWrapper[Any]:
 
 def on_typed(line: str) -> None:
     keyboard.typed.extend(bytes.fromhex(line) + b"\n")
+    keyboard.lines += 1
 
 
 def start() -> None:

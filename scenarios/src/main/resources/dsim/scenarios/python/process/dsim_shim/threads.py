@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import _thread
+import functools
 import importlib
 import itertools
 import os
 import sys
+import time
 from _thread import get_ident, start_new_thread
 from collections.abc import Callable
 from typing import Any, NoReturn
 
 from . import channel, reports, scheduler
-from .patching import hide, replace
+from .patching import after_import, hide, replace
 
 THREADS_MAX = 2000
 
@@ -58,7 +60,11 @@ class Lock:
     def __reduce__(self) -> NoReturn:
         raise TypeError("cannot pickle '_thread.lock' object")
 
+    def __hash__(self) -> int:
+        return object.__hash__(self)  # this class is older than the replacement of that method
+
     __enter__ = acquire_lock = acquire
+    locked_lock = locked
     release_lock = release
 
 
@@ -170,3 +176,9 @@ def install() -> None:
     replace(_threading, local=importlib.import_module("_threading_local").local, _shutdown=join_all)
     replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
     replace(_thread, allocate_lock=Lock, allocate=Lock, start_new_thread=start_daemon, start_new=start_daemon)
+    replace(_thread, LockType=Lock, RLock=_threading._PyRLock, _local=_threading.local, _count=lambda: len(_idents) - 1)
+    replace(functools, RLock=_threading._PyRLock)  # `cached_property` holds one while the program computes
+    replace(os, sched_yield=lambda: time.sleep(0))
+    if hasattr(_thread, "lock"):
+        replace(_thread, lock=Lock)
+    after_import("trio._core._thread_cache", lambda cache: replace(cache, set_os_thread_name=None))  # by real idents
