@@ -25,6 +25,16 @@ public interface Condition extends TraceSink {
         return says();
     }
 
+    /** Whether the condition has seen nothing to judge. A run in which such a check passes is vacuous. */
+    default boolean isVacuous() {
+        return false;
+    }
+
+    /** This condition in an {@link Eventually}. A condition on past events, unlike one on a state, forgets them at a trigger. */
+    default Condition after(Trigger trigger) {
+        return this;
+    }
+
     /** The node that the explanation is about, or {@link TraceEvent#noNode()}. */
     default Address node() {
         return TraceEvent.noNode();

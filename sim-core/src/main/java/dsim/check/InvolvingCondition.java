@@ -45,4 +45,14 @@ record InvolvingCondition(Condition condition, Supplier<? extends Collection<Add
     public Optional<TraceEvent> cause() {
         return condition.cause();
     }
+
+    @Override
+    public boolean isVacuous() {
+        return condition.isVacuous();
+    }
+
+    @Override
+    public Condition after(Trigger trigger) {
+        return condition.after(trigger).involving(nodes);
+    }
 }

@@ -71,9 +71,14 @@ public final class Linearizable implements Expectation {
         }
     }
 
+    /** Whether no operation has begun. */
+    public boolean isEmpty() {
+        return calls.isEmpty();
+    }
+
     @Override
     public Verdict verdict(long endNanos) {
-        if (calls.isEmpty()) {
+        if (isEmpty()) {
             return verdict(false, endNanos, TraceEvent.noNode(), "no operations of clients were recorded");
         }
         for (String key : calls.keySet()) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param explanation the reason, in a clause without a full stop
  * @param cause of a failure, the last event that changed the explanation
  * @param involved further nodes that the explanation is about; may include {@code node}
+ * @param isVerbatim whether the explanation may quote the output of a program, so that reports must not reword it
  */
 public record Verdict(
         String name,
@@ -25,7 +26,21 @@ public record Verdict(
         Address node,
         String explanation,
         Optional<TraceEvent> cause,
-        ImmutableList<Address> involved) {
+        ImmutableList<Address> involved,
+        boolean isVerbatim) {
+
+    /** A verdict that quotes no program. */
+    public Verdict(
+            String name,
+            boolean holds,
+            long evaluated,
+            long atNanos,
+            Address node,
+            String explanation,
+            Optional<TraceEvent> cause,
+            ImmutableList<Address> involved) {
+        this(name, holds, evaluated, atNanos, node, explanation, cause, involved, false);
+    }
 
     /** A verdict about at most one node. */
     public Verdict(

@@ -67,7 +67,7 @@ public final class Digest implements TraceSink {
 
     /** Covers an event that concerns one node. Kept apart, so that the path of messages is short enough to be inlined. */
     void add(long index, Kind kind, long timeNanos, Address node, Object subject) {
-        chain(index, kind, timeNanos, node, TraceEvent.noNode(), Schema.fingerprintOf(subject));
+        chain(index, kind, timeNanos, node, TraceEvent.noNode(), Schema.fingerprintOf(Digested.of(subject)));
     }
 
     /** Covers the event with this index, from 1, and these fields of a {@link TraceEvent}. */
@@ -86,7 +86,7 @@ public final class Digest implements TraceSink {
         } else if (kind == Kind.DROP) {
             detail += reason.hashCode();
         } else if (kind != Kind.DELIVER && kind != Kind.DUPLICATE) {
-            detail ^= Schema.fingerprintOf(subject);
+            detail ^= Schema.fingerprintOf(Digested.of(subject));
         }
         chain(index, kind, timeNanos, node, peer, detail);
     }
@@ -109,12 +109,13 @@ public final class Digest implements TraceSink {
 
     private long fingerprintOfMessage(Object message) {
         if (message != lastMessage) {
-            if (message.getClass() != type) {
-                type = message.getClass();
+            Object covered = Digested.of(message);
+            if (covered.getClass() != type) {
+                type = covered.getClass();
                 schema = Schema.of(type);
             }
             lastMessage = message;
-            fingerprint = schema.fingerprint(message);
+            fingerprint = schema.fingerprint(covered);
         }
         return fingerprint;
     }

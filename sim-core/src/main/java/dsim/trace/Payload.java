@@ -8,8 +8,15 @@ import dsim.actor.NamedMessage;
  *
  * @param type the name in reports, counts and faults, taken from the content
  * @param text the content for people, possibly shortened
+ * @param digestType stands for the type in the digest, so that a better name leaves the digest as it is
  */
-public record Payload(String type, String text, ByteString bytes, boolean isDatagram) implements NamedMessage {
+public record Payload(String type, String text, ByteString bytes, boolean isDatagram, String digestType)
+        implements NamedMessage {
+
+    /** A message whose type enters the digest. */
+    public Payload(String type, String text, ByteString bytes, boolean isDatagram) {
+        this(type, text, bytes, isDatagram, type);
+    }
 
     @Override
     public String toString() {

@@ -9,6 +9,7 @@ import dsim.algorithm.RoleDefinition;
 import dsim.scenarios.compile.FaultType;
 import dsim.scenarios.compile.PythonFormat;
 import dsim.scenarios.model.RunMetrics;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.python.Prints;
 import dsim.scenarios.python.Python;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -66,6 +67,11 @@ final class HelpIndex {
         add(Python.NO_EXCEPTION, of);
         words.add(
                 new Word(Sort.CHECK, "prints", of, Prints.DOC, "expect: [{eventually: {prints: Victory, node: p4}}]"));
+        words.add(new Word(Sort.CHECK, "checker", of, Checker.DOC, "expect: [{finally: {checker: check.py}}]"));
+        python.checks().stream()
+                .filter(check -> words.stream().noneMatch(word -> word.name().equals(check.name())))
+                .forEach(check -> words.add(new Word(
+                        Sort.CHECK, check.name(), of, check.doc(), "expect: [{finally: " + check.name() + "}]")));
         for (Parameter<?> key : PythonFormat.KEYS.all()) {
             key.byDefault()
                     .ifPresent(value -> words.add(new Word(

@@ -1,13 +1,16 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.python.LinePattern;
 import dsim.scenarios.python.Prints;
 import dsim.scenarios.python.Python;
+import dsim.scenarios.python.PythonConfig;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.RecordType;
@@ -16,38 +19,108 @@ import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.yaml.Tree;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The checks that scenarios have because of their programs: {@code {prints: TEXT}}, and {@code no-exception} by default. */
+/** The checks that scenarios have because of their programs: {@code {prints: TEXT}}, {@code {checker: FILE}}, and {@code no-exception} by default. */
 final class ProgramChecks {
 
     private static final Parameter<Optional<LinePattern>> PRINTS = Parameter.of(
-            "prints", ValueTypes.maybe(PythonFormat.PATTERN), "text or regular expression that a program has printed");
+            "prints", ValueTypes.maybe(WatchFormat.PATTERN), "text or regular expression that a program has printed");
     private static final Parameter<Optional<LinePattern>> NEVER = Parameter.of(
             "never-prints",
-            ValueTypes.maybe(PythonFormat.PATTERN),
+            ValueTypes.maybe(WatchFormat.PATTERN),
             "text or regular expression that no program has printed");
     private static final Parameter<Optional<ImmutableList<Address>>> NODE =
             Parameter.of("node", ValueTypes.maybe(TargetType.NODES), "the nodes whose lines count (default: all)");
 
+    private static final Parameter<Optional<ImmutableList<Address>>> EACH =
+            Parameter.of("each", ValueTypes.maybe(TargetType.NODES), "the nodes that all have to print the line");
+    private static final Parameter<Optional<Integer>> TIMES = Parameter.of(
+            "times",
+            ValueTypes.maybe(ValueTypes.count(1, Integer.MAX_VALUE)),
+            "how many lines have to match at least (default: 1)");
+    private static final Parameter<Optional<String>> CHECKER = Parameter.of(
+            ProgramPaths.CHECKER,
+            ValueTypes.maybe(ValueTypes.TEXT),
+            "Python file with a function check(run), from the scenario file");
+
     static final ValueType<Check<?>> OF_LINES = RecordType.checked(
-            "a condition such as {prints: Victory}", Parameters.of(PRINTS, NEVER, NODE), ProgramChecks::ofLines);
+            "a condition such as {prints: Victory}",
+            Parameters.of(PRINTS, NEVER, NODE, EACH, TIMES, CHECKER),
+            ProgramChecks::check);
+
+    private static final ImmutableSet<String> TRUE_AT_FIRST =
+            ImmutableSet.of("agreement", "same-order", "mutual-exclusion");
 
     private ProgramChecks() {}
 
-    private static Optional<Check<?>> ofLines(Values values, Tree.Mapping mapping, Scope scope) {
-        ImmutableList<Address> nodes = values.get(NODE).orElse(ImmutableList.of());
-        if (values.get(PRINTS).isPresent() == values.get(NEVER).isPresent()) {
-            return scope.refuse(mapping.place(), "expected either 'prints' or 'never-prints'");
+    private static Optional<Check<?>> check(Values values, Tree.Mapping mapping, Scope scope) {
+        ImmutableList<Address> nodes =
+                values.get(NODE).or(() -> values.get(EACH)).orElse(ImmutableList.of());
+        if (Stream.of(values.get(PRINTS), values.get(NEVER), values.get(CHECKER))
+                        .filter(Optional::isPresent)
+                        .count()
+                != 1) {
+            return scope.refuse(mapping.place(), "expected one of 'prints', 'never-prints' and 'checker'");
         } else if ((nodes.isEmpty() ? scope.algorithms() : scope.algorithmsOf(nodes))
                 .stream().noneMatch(PythonFormat::isPython)) {
             return scope.refuse(mapping.place(), "only Python programs print, and none of these nodes has 'python'");
         }
-        LinePattern pattern = values.get(PRINTS).or(() -> values.get(NEVER)).orElseThrow();
+        return values.get(CHECKER).isPresent() ? checker(mapping, scope) : prints(values, nodes, mapping, scope);
+    }
+
+    private static Optional<Check<?>> prints(
+            Values values, ImmutableList<Address> nodes, Tree.Mapping mapping, Scope scope) {
+        boolean isForbidden = values.get(NEVER).isPresent();
+        boolean isOfEach = values.get(EACH).isPresent();
+        if (isForbidden && (isOfEach || values.get(TIMES).isPresent())) {
+            return scope.refuse(mapping.place(), "'each' and 'times' belong to 'prints'; 'node' limits 'never-prints'");
+        } else if (isOfEach && values.get(NODE).isPresent()) {
+            return scope.refuse(mapping.place(), "expected either 'node' (one of them prints) or 'each' (all of them)");
+        } else if (isOfEach && !scope.algorithmsOf(nodes).stream().allMatch(PythonFormat::isPython)) {
+            return scope.refuse(
+                    mapping.valuePlace(EACH.name()), "only Python programs print, and some of these nodes are actors");
+        }
+        Parameter<Optional<LinePattern>> key = isForbidden ? NEVER : PRINTS;
+        LinePattern pattern = values.get(key).orElseThrow();
+        WatchFormat.warnIfLiteral(pattern, mapping.valuePlace(key.name()), scope);
+        Prints.Who who = isForbidden ? Prints.Who.NONE : isOfEach ? Prints.Who.EACH : Prints.Who.ANY;
         return Optional.of(new Check<>(
                 Python.ALGORITHM,
-                new Prints(pattern, nodes, values.get(NEVER).isPresent(), Optional.empty()).definition()));
+                new Prints(pattern, who, nodes, values.get(TIMES).orElse(1)).definition()));
+    }
+
+    private static Optional<Check<?>> checker(Tree.Mapping mapping, Scope scope) {
+        if (mapping.entries().size() > 1) {
+            return scope.refuse(mapping.place(), "'checker' has no other keys: it sees the lines of all nodes");
+        }
+        String path = ProgramPaths.rebase(mapping, CHECKER.name());
+        try {
+            scope.files().read(path);
+        } catch (IOException e) {
+            return scope.refuse(mapping.valuePlace(CHECKER.name()), "cannot read the checker '" + path + "'");
+        }
+        String file = path.substring(path.lastIndexOf('/') + 1);
+        return scope.files()
+                .locate(ScenarioTree.beside(path, "."))
+                .map(folder -> new Check<>(Python.ALGORITHM, new Checker<PythonConfig>(folder, file).definition()));
+    }
+
+    /** Why a check cannot be expected in this way, if so. */
+    static Optional<String> misuse(String kind, Check<?> check) {
+        if (!PythonFormat.isPython(check.algorithm()) || kind.equals("finally")) {
+            return Optional.empty();
+        } else if (check.definition().condition() instanceof Checker
+                || check.name().equals("exactly-once")) {
+            return Optional.of(
+                    "'" + check.name() + "' judges the whole run: write 'finally' in place of '" + kind + "'");
+        } else if (TRUE_AT_FIRST.contains(check.name()) && !kind.equals("always")) {
+            return Optional.of("'" + check.name()
+                    + "' is true before anything has happened: write 'always' in place of '" + kind + "'");
+        }
+        return Optional.empty();
     }
 
     /** The expectations of a scenario with these groups. */

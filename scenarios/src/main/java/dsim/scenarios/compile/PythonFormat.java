@@ -17,9 +17,9 @@ import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.RecordType;
 import dsim.scenarios.schema.Scalar;
 import dsim.scenarios.schema.Scope;
+import dsim.scenarios.schema.UnionType;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
-import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import java.io.IOException;
@@ -28,29 +28,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 
 /** The keys of a group that runs a Python program. Reading them runs nothing. */
 public final class PythonFormat {
 
     static final String PYTHON = "python";
-    static final Scalar<Template> TEMPLATE = ValueTypes.TEXT.map("a text (in quotes if it has braces)", Template::new);
-    static final Scalar<LinePattern> PATTERN = ValueTypes.TEXT.map("a text or regular expression", LinePattern::new);
+
+    private static final Scalar<Template> TEMPLATE = WatchFormat.TEMPLATE;
 
     /** The most nodes of a scenario with programs. Each program is a process. */
     static final int NODES_MAX = 500;
 
-    private static final Parameter<LinePattern> LINE =
-            Parameter.of("line", PATTERN, "text or regular expression in a printed line");
-    private static final Parameter<Optional<Template>> ID =
-            Parameter.of("id", ValueTypes.maybe(TEMPLATE), "identity of this node, such as $1");
-    private static final Parameter<Optional<Template>> LEADER =
-            Parameter.of("leader", ValueTypes.maybe(TEMPLATE), "self, other, none, or an identity such as $1");
-
     private static final Parameter<Template> COMMAND =
             Parameter.of(PYTHON, TEMPLATE, "a Python file and its arguments, in the place of 'run'");
     private static final Parameter<String> FOLDER =
-            Parameter.of("folder", ValueTypes.TEXT, ".", "where the program is, from the scenario file");
+            Parameter.of(ProgramPaths.FOLDER, ValueTypes.TEXT, ".", "where the program is, from the scenario file");
     private static final Parameter<Optional<Template>> CWD = Parameter.of(
             "cwd", ValueTypes.maybe(TEMPLATE), "working directory, from 'folder' (default: that of the program)");
     private static final Parameter<ImmutableList<Template>> INPUT =
@@ -59,15 +51,8 @@ public final class PythonFormat {
             "writes", ValueTypes.oneOf(PythonConfig.Writes.class), "whole", "how the program's writes to TCP arrive");
     private static final Parameter<PythonConfig.Disk> DISK = Parameter.of(
             "disk", ValueTypes.oneOf(PythonConfig.Disk.class), "own", "whether nodes see each other's files");
-    private static final Parameter<ImmutableList<WatchRule>> WATCH = Parameter.of(
-            "watch",
-            ValueTypes.list(RecordType.checked(
-                    "a rule such as {line: I lead, leader: self}",
-                    Parameters.of(LINE, ID, LEADER),
-                    (values, mapping, scope) ->
-                            Optional.of(new WatchRule(values.get(LINE), values.get(ID), values.get(LEADER))))),
-            "[]",
-            "rules by which printed lines set facts");
+    private static final Parameter<ImmutableList<WatchRule>> WATCH =
+            Parameter.of("watch", ValueTypes.list(WatchFormat.RULE), "[]", "rules by which printed lines give facts");
     private static final Parameter<Duration> HANDOVER =
             Parameter.of("handover", ValueTypes.DURATION, "2s", "how long two programs may lead at once");
     private static final Parameter<PythonConfig.Exceptions> EXCEPTIONS = Parameter.of(
@@ -76,10 +61,66 @@ public final class PythonFormat {
             "fail",
             "whether an uncaught exception fails the run");
 
-    public static final Parameters KEYS =
-            Parameters.of(COMMAND, FOLDER, CWD, INPUT, WRITES, DISK, WATCH, HANDOVER, EXCEPTIONS);
+    /** Follows {@code exceptions}, where the migration of earlier records looks for it. */
+    private static final Parameter<PythonConfig.Edition> EDITION = Parameter.of(
+            "edition",
+            ValueTypes.oneOf(ImmutableMap.of("1", PythonConfig.Edition.FIRST, "2", PythonConfig.Edition.SECOND)),
+            "2",
+            "how lines and messages are read; 1: as in release 0.2.0");
+
+    private static final Parameter<ImmutableList<String>> LINES = Parameter.of(
+            "at",
+            ValueTypes.list(ValueTypes.TEXT.where(PythonFormat::place)),
+            "the only lines at which threads may be stopped");
+    private static final Parameter<PythonConfig.Switches> SWITCHES = Parameter.of(
+            "switches",
+            new UnionType<>(
+                    ValueTypes.oneOf(ImmutableMap.of(
+                            "at-waits", PythonConfig.Switches.AT_WAITS, "anywhere", PythonConfig.Switches.ANYWHERE)),
+                    RecordType.of(
+                            "a mapping such as {at: [peer.py:12]}",
+                            Parameters.of(LINES),
+                            values ->
+                                    new PythonConfig.Switches(!values.get(LINES).isEmpty(), values.get(LINES)))),
+            "at-waits",
+            "where threads switch: at-waits, anywhere, or {at: [FILE:LINE]}");
+    private static final Parameter<PythonConfig.Hash> HASH = Parameter.of(
+            "hash",
+            ValueTypes.oneOf(PythonConfig.Hash.class),
+            "shared",
+            "own: hash() of a string differs between processes");
+    private static final Parameter<Optional<LinePattern>> MESSAGE_TYPE = Parameter.of(
+            "message-type",
+            ValueTypes.maybe(WatchFormat.PATTERN.where(PythonFormat::withGroup)),
+            "regular expression whose first group is the type of a message");
+
+    public static final Parameters KEYS = Parameters.of(
+            COMMAND,
+            FOLDER,
+            CWD,
+            INPUT,
+            WRITES,
+            DISK,
+            WATCH,
+            HANDOVER,
+            EXCEPTIONS,
+            EDITION,
+            SWITCHES,
+            HASH,
+            MESSAGE_TYPE);
 
     private PythonFormat() {}
+
+    private static String place(String text) {
+        checkArgument(text.matches(".+:[0-9]+"), "expected a file and a line, such as peer.py:12");
+        return text;
+    }
+
+    private static LinePattern withGroup(LinePattern pattern) {
+        checkArgument(
+                pattern.groups() > 0, pattern.problem().orElse("mark the type with parentheses, as in 'kind=(\\w+)'"));
+        return pattern;
+    }
 
     static boolean hasPrograms(Scope scope) {
         return scope.algorithms().stream().anyMatch(PythonFormat::isPython);
@@ -97,7 +138,7 @@ public final class PythonFormat {
                     mapping.keyPlace(PYTHON),
                     "Python programs run only from a scenario file, in the simulator on your own machine");
         }
-        String folder = rebaseFolder(values.get(FOLDER), mapping);
+        String folder = ProgramPaths.rebase(mapping, FOLDER.name());
         Optional<String> path = scope.files().locate(folder);
         Optional<Template> cwd = values.get(CWD);
         if (path.isEmpty()) {
@@ -113,7 +154,7 @@ public final class PythonFormat {
                         "no such directory: '%s'",
                         within(folder, directory)));
         List<Template> facts = values.get(WATCH).stream()
-                .flatMap(rule -> Stream.concat(rule.id().stream(), rule.leader().stream()))
+                .flatMap(rule -> rule.values().values().stream())
                 .toList();
         check(
                 ImmutableList.of(values.get(COMMAND)),
@@ -132,35 +173,11 @@ public final class PythonFormat {
                 values.get(DISK),
                 values.get(WATCH),
                 values.get(HANDOVER),
-                values.get(EXCEPTIONS)));
-    }
-
-    /** Makes the folder relative to the loader instead of the scenario file, so that the resolved scenario needs no file. */
-    private static String rebaseFolder(String given, Tree.Mapping mapping) {
-        SourceRange place = mapping.valuePlace(FOLDER.name());
-        Source source =
-                place.origin().kind() == Source.Kind.DEFAULT ? mapping.place().origin() : place.origin();
-        String folder = source.kind() == Source.Kind.FILE
-                ? ScenarioTree.beside(source.name(), given).replaceFirst("(.)/\\.$", "$1")
-                : given;
-        mapping.put(FOLDER.name(), mapping.keyPlace(FOLDER.name()), new Tree.Leaf(place, folder, true));
-        return folder;
-    }
-
-    /** Gives a scenario as written the folders of the resolved one, so that it can be saved in the directory of the loader. */
-    static Tree.Mapping withFoldersOf(Tree.Mapping resolved, Tree.Mapping written) {
-        Tree.Mapping groups = child(resolved, "nodes");
-        for (String name : groups.entries().keySet()) {
-            child(groups, name).text(FOLDER.name()).ifPresent(folder -> {
-                SourceRange place = SourceRange.beginningOf(Source.commandLine(folder));
-                child(child(written, "nodes"), name).put(FOLDER.name(), place, new Tree.Leaf(place, folder, true));
-            });
-        }
-        return written;
-    }
-
-    private static Tree.Mapping child(Tree.Mapping parent, String key) {
-        return (Tree.Mapping) parent.value(key).orElseThrow();
+                values.get(EXCEPTIONS),
+                values.get(EDITION),
+                values.get(SWITCHES),
+                values.get(HASH),
+                values.get(MESSAGE_TYPE)));
     }
 
     private static String within(String folder, String file) {

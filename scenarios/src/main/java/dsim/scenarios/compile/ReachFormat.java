@@ -30,28 +30,26 @@ import java.util.regex.Pattern;
 final class ReachFormat {
 
     private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[\\w.-]{1,253}");
-    private static final ValueType<ImmutableList<Template>> SEVERAL = ValueTypes.list(PythonFormat.TEMPLATE);
+    private static final ValueType<ImmutableList<Template>> SEVERAL = ValueTypes.list(WatchFormat.TEMPLATE);
 
     private static final ValueType<ImmutableList<Template>> NAMES = new ValueType<>("a host name or a list") {
         @Override
         public Optional<ImmutableList<Template>> read(Tree tree, Scope scope) {
             return tree instanceof Tree.Listing
                     ? SEVERAL.read(tree, scope)
-                    : PythonFormat.TEMPLATE.read(tree, scope).map(ImmutableList::of);
+                    : WatchFormat.TEMPLATE.read(tree, scope).map(ImmutableList::of);
         }
 
         @Override
         public ImmutableMap<String, Object> schema() {
-            return Json.anyOf(PythonFormat.TEMPLATE.schema(), SEVERAL.schema());
+            return Json.anyOf(WatchFormat.TEMPLATE.schema(), SEVERAL.schema());
         }
     };
 
     static final Parameter<Optional<ImmutableList<Template>>> HOST = Parameter.of(
             "host", ValueTypes.maybe(NAMES), "host names or IPv4 addresses by which programs reach a node");
     static final Parameter<Optional<Template>> PORT = Parameter.of(
-            "port",
-            ValueTypes.maybe(PythonFormat.TEMPLATE),
-            "where programs reach an actor (default: that of 'serve')");
+            "port", ValueTypes.maybe(WatchFormat.TEMPLATE), "where programs reach an actor (default: that of 'serve')");
 
     private static final Parameter<Boolean> ANY_HOST = Parameter.of("any-host", ValueTypes.BOOLEAN, "true", "");
 

@@ -103,7 +103,7 @@ public final class ScenarioReader {
                         Optional.of(ResolvedText.withSources(tree)),
                         Optional.of(ResolvedText.of(tree)),
                         Optional.of(new ScenarioDraft(
-                                PythonFormat.withFoldersOf(tree, written),
+                                ProgramPaths.withPathsOf(tree, written),
                                 format.keys(),
                                 draft -> compile(name, draft, files))),
                         ResolvedText.sources(tree));

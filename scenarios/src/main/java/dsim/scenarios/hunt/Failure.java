@@ -4,7 +4,7 @@ import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Group;
-import dsim.scenarios.python.ProgramObservation;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;

@@ -6,8 +6,6 @@ import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
 import dsim.check.Trigger;
-import dsim.scenarios.python.Prints;
-import dsim.scenarios.python.Python;
 
 /** A check of an algorithm that a scenario names. */
 public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinition<C> definition) {
@@ -19,10 +17,12 @@ public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinit
 
     /** This check in an {@code eventually}: after a crash, a program has to print its line again. */
     public Check<?> after(Trigger trigger) {
-        Object condition = definition.condition();
-        return condition instanceof Prints prints && !trigger.equals(Trigger.CALM)
-                ? new Check<>(Python.ALGORITHM, prints.after(trigger).definition())
-                : this;
+        return new Check<>(
+                algorithm,
+                new CheckDefinition<C>(
+                        name(),
+                        definition.doc(),
+                        (run, shared) -> condition(run, shared).after(trigger)));
     }
 
     /** Creates the condition for a run. */

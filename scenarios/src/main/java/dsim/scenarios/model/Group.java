@@ -75,6 +75,11 @@ public record Group(
         return program.algorithm();
     }
 
+    /** Whether the nodes run programs in the place of actors. */
+    public boolean runsPrograms() {
+        return program.config() instanceof ProgramConfig;
+    }
+
     /** The number of nodes. */
     public int size() {
         return count.orElse(1) - without.size();

@@ -13,7 +13,6 @@ import dsim.fault.FaultSchedule;
 import dsim.network.Link;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
-import dsim.scenarios.python.PythonConfig;
 import dsim.sim.TieBreaking;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,9 +90,9 @@ public record Scenario(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether a run starts Python programs, which have the rights of the user. */
+    /** Whether a run starts programs, which have the rights of the user. */
     public boolean hasPrograms() {
-        return groups.stream().anyMatch(group -> group.program().config() instanceof PythonConfig);
+        return groups.stream().anyMatch(Group::runsPrograms);
     }
 
     /** The groups whose nodes run an algorithm, in the order of the file. */

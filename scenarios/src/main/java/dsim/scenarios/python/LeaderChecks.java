@@ -7,20 +7,28 @@ import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The conditions on {@link Leaders}, which receives each event before they do. */
 final class LeaderChecks {
 
     private LeaderChecks() {}
 
-    static Condition agreed(Leaders state) {
+    static Condition agreed(Leaders state, PythonConfig.Edition edition) {
+        Predicate<Leaders> isSettled = leaders -> edition != PythonConfig.Edition.FIRST && leaders.haveAllExited();
+        Function<Leaders, Optional<Leaders.Objection>> objection =
+                leaders -> isSettled.test(leaders) ? leaders.objectionAtExit() : leaders.objection();
         return Condition.reading(
                 state,
-                leaders -> leaders.objection().isEmpty(),
-                leaders -> leaders.objection()
+                leaders -> objection.apply(leaders).isEmpty(),
+                leaders -> objection
+                        .apply(leaders)
                         .map(Leaders.Objection::text)
-                        .orElseGet(() -> leaders.description() + ", and all live nodes know it"),
-                leaders -> leaders.objection().map(Leaders.Objection::node));
+                        .orElseGet(() -> isSettled.test(leaders)
+                                ? "all programs knew the same leader when they exited"
+                                : leaders.description() + ", and all live nodes know it"),
+                leaders -> objection.apply(leaders).map(Leaders.Objection::node));
     }
 
     static Condition two(Leaders state) {

@@ -6,9 +6,11 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.check.RoleTracker;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,9 @@ final class Leaders implements RoleTracker {
     /** The leader of each node that is up and takes part. */
     private final Map<Address, String> accepted = new LinkedHashMap<>();
 
+    /** The last leader of each program that has exited with status 0, except leaders that a node has given up since. */
+    private final Map<Address, String> exited = new LinkedHashMap<>();
+
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
 
@@ -45,7 +50,7 @@ final class Leaders implements RoleTracker {
             default -> {}
         }
         String leader = accepted.get(node);
-        if (leader != null && !paused.contains(node) && (leader.equals(WatchRule.SELF) || names(leader, node))) {
+        if (leader != null && !paused.contains(node) && isSelf(leader, node)) {
             leadingSinceNanos.putIfAbsent(node, event.timeNanos());
         } else {
             leadingSinceNanos.remove(node);
@@ -56,9 +61,13 @@ final class Leaders implements RoleTracker {
         if (observation instanceof ProgramObservation.HasId has) {
             ids.put(node, normalized(has.id()));
         } else if (observation instanceof ProgramObservation.KnowsLeader knows) {
-            accepted.put(node, normalized(knows.leader()));
-        } else if (observation instanceof ProgramObservation.Exited
-                || observation instanceof ElectionObservation.Withdrew) {
+            accept(node, normalized(knows.leader()));
+        } else if (observation instanceof ProgramObservation.Exited exit) {
+            String leader = accepted.remove(node);
+            if (leader != null && exit.status() == 0) {
+                exited.put(node, leader);
+            }
+        } else if (observation instanceof ElectionObservation.Withdrew) {
             accepted.remove(node);
         } else if (observation instanceof ElectionObservation.Joined joined) {
             ids.put(node, joined.self().toString());
@@ -70,6 +79,18 @@ final class Leaders implements RoleTracker {
         } else if (observation instanceof ElectionObservation) {
             accepted.put(node, WatchRule.NONE);
         }
+    }
+
+    private void accept(Address node, String leader) {
+        exited.remove(node);
+        String former = accepted.put(node, leader);
+        if (former != null && !former.equals(leader) && !former.equals(WatchRule.NONE)) {
+            exited.entrySet().removeIf(each -> names(former, each.getKey()) && isSelf(each.getValue(), each.getKey()));
+        }
+    }
+
+    private boolean isSelf(String leader, Address node) {
+        return leader.equals(WatchRule.SELF) || names(leader, node);
     }
 
     private static String normalized(String id) {
@@ -102,7 +123,10 @@ final class Leaders implements RoleTracker {
 
     /** Who leads, as a clause. */
     String description() {
-        ImmutableList<Address> leaders = holders();
+        return description(holders());
+    }
+
+    private static String description(List<Address> leaders) {
         return switch (leaders.size()) {
             case 0 -> "no node leads";
             case 1 -> leaders.get(0).host() + " leads";
@@ -112,14 +136,33 @@ final class Leaders implements RoleTracker {
 
     /** Empty if one node leads and all live nodes know it. */
     Optional<Objection> objection() {
-        ImmutableList<Address> leaders = holders();
+        return objection(holders(), accepted);
+    }
+
+    /** Whether the election is over, because its programs have ended. */
+    boolean haveAllExited() {
+        return accepted.isEmpty() && !exited.isEmpty();
+    }
+
+    /** Empty if the programs knew the same leader, one of them, when they exited. */
+    Optional<Objection> objectionAtExit() {
+        return objection(
+                exited.entrySet().stream()
+                        .filter(each -> isSelf(each.getValue(), each.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                exited);
+    }
+
+    private Optional<Objection> objection(List<Address> leaders, Map<Address, String> opinions) {
         if (leaders.size() != 1) {
-            return Optional.of(new Objection(leaders.isEmpty() ? TraceEvent.noNode() : leaders.get(1), description()));
+            return Optional.of(
+                    new Objection(leaders.isEmpty() ? TraceEvent.noNode() : leaders.get(1), description(leaders)));
         }
         Address leader = leaders.get(0);
         String leaderId = ids.get(leader);
-        String expected = description() + (leaderId == null ? "" : " as " + leaderId);
-        for (Map.Entry<Address, String> follower : accepted.entrySet()) {
+        String expected = description(leaders) + (leaderId == null ? "" : " as " + leaderId);
+        for (Map.Entry<Address, String> follower : opinions.entrySet()) {
             Address node = follower.getKey();
             String id = follower.getValue();
             if (node.equals(leader) || paused.contains(node) || id.equals(WatchRule.OTHER) || names(id, leader)) {

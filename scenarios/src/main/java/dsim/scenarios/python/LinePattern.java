@@ -1,58 +1,89 @@
 package dsim.scenarios.python;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds lines that contain a text, literally or as a regular expression. */
+/**
+ * Finds lines that contain a text, literally or as a regular expression. Reports show any run of white space as one space, so a line
+ * also matches in that form.
+ */
 public final class LinePattern {
 
+    private final String text;
     private final Pattern pattern;
+    private final Optional<String> syntaxError;
+    private final boolean countsSpaces;
 
-    /**
-     * A pattern.
-     *
-     * @throws IllegalArgumentException if the text is no regular expression
-     */
-    public LinePattern(String text) {
+    private LinePattern(String text, Pattern pattern, Optional<String> syntaxError, boolean countsSpaces) {
+        this.text = text;
+        this.pattern = pattern;
+        this.syntaxError = syntaxError;
+        this.countsSpaces = countsSpaces;
+    }
+
+    /** A pattern. A text that is no regular expression matches only literally. */
+    public static LinePattern of(String text) {
         try {
-            this.pattern = Pattern.compile(text);
+            return new LinePattern(text, Pattern.compile(text), Optional.empty(), false);
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException(
-                    "invalid regular expression (" + e.getDescription()
-                            + "): put \\ before ( [ { * + ? to mean the character",
-                    e);
+            return new LinePattern(text, Pattern.compile(Pattern.quote(text)), Optional.of(e.getDescription()), false);
         }
     }
 
-    int groups() {
+    /** This pattern as an edition applies it. */
+    LinePattern in(PythonConfig.Edition edition) {
+        return new LinePattern(text, pattern, syntaxError, edition == PythonConfig.Edition.FIRST);
+    }
+
+    /** Why the text is no regular expression, and what to write instead. */
+    public Optional<String> problem() {
+        return syntaxError.map(
+                error -> "invalid regular expression (" + error + "): put \\ before ( [ { * + ? to mean the character");
+    }
+
+    /** The number of groups in parentheses. */
+    public int groups() {
         return pattern.matcher("").groupCount();
     }
 
     boolean isIn(String line) {
-        return line.contains(pattern.pattern()) || pattern.matcher(line).find();
+        return forms(line)
+                .anyMatch(form -> form.contains(text) || pattern.matcher(form).find());
     }
 
     /** What a group matches in a line; empty if it matches nothing. */
-    String group(String line, int number) {
-        Matcher matcher = pattern.matcher(line);
-        return matcher.find() ? Strings.nullToEmpty(matcher.group(number)) : "";
+    public String group(String line, int number) {
+        return forms(line)
+                .map(pattern::matcher)
+                .filter(Matcher::find)
+                .map(found -> Strings.nullToEmpty(found.group(number)))
+                .findFirst()
+                .orElse("");
+    }
+
+    private Stream<String> forms(String line) {
+        String shown = countsSpaces ? line : CharMatcher.whitespace().collapseFrom(line, ' ');
+        return shown.equals(line) ? Stream.of(line) : Stream.of(line, shown);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof LinePattern that && pattern.pattern().equals(that.pattern.pattern());
+        return other instanceof LinePattern that && text.equals(that.text) && countsSpaces == that.countsSpaces;
     }
 
     @Override
     public int hashCode() {
-        return pattern.pattern().hashCode();
+        return text.hashCode();
     }
 
     @Override
     public String toString() {
-        return pattern.pattern();
+        return text;
     }
 }

@@ -15,9 +15,11 @@ import dsim.algorithm.Sentences;
 import dsim.algorithms.election.ElectionMessages;
 import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
-import dsim.check.Verdict;
+import dsim.check.Property;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.sim.socket.PayloadTransport;
 import dsim.trace.Payload;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes groups with {@code python:} as an algorithm: their action, checks, role and narration. */
@@ -37,9 +39,6 @@ public final class Python {
     /** The check that every scenario with programs has. */
     public static final CheckDefinition<PythonConfig> NO_EXCEPTION = new CheckDefinition<>(
             "no-exception", "no thread of a program ends with an exception", (run, shared) -> noException(run));
-
-    /** The metric that reports show only if the programs have elected. */
-    public static final String ELECTION_MESSAGES = "election.messages";
 
     private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
 
@@ -61,14 +60,25 @@ public final class Python {
             .check(
                     "leader-agreed",
                     "one node leads and all live nodes know it",
-                    (run, shared) -> LeaderChecks.agreed(shared.of(LEADERS)))
+                    (run, shared) ->
+                            LeaderChecks.agreed(shared.of(LEADERS), run.config().edition()))
             .check(
                     "at-most-one-leader",
                     "never two live leaders for longer than 'handover'",
                     (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run))
             .check("two-leaders", "two live nodes lead at once", (run, shared) -> LeaderChecks.two(shared.of(LEADERS)))
+            .check("agreement", "no two decisions for a key differ, also after a restart", run -> Property.agreement())
+            .check("same-order", "no two nodes deliver two messages in different orders", run -> Property.sameOrder())
+            .check(
+                    "exactly-once",
+                    "every node that stayed up has delivered, once, what any node has delivered",
+                    run -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run)))
+            .check(
+                    "mutual-exclusion",
+                    "no lock ever has two holders; a crash releases it",
+                    run -> Property.mutualExclusion())
             .metric(
-                    ELECTION_MESSAGES,
+                    "election.messages",
                     MetricDefinition.Unit.COUNT,
                     "election messages by type; those to dead nodes separately",
                     () -> new ElectionMessages(GroupMessage.COUNTED, ImmutableMap.of()))
@@ -78,6 +88,9 @@ public final class Python {
                             ProgramObservation.Logged.class,
                             (node, logged) -> node + " > " + logged.file() + ": " + logged.line())
                     .on(ProgramObservation.Raised.class, Python::raised)
+                    .on(
+                            ProgramObservation.Preempted.class,
+                            (node, preempted) -> node + " switches threads at " + preempted.place())
                     .on(
                             ProgramObservation.Exited.class,
                             (node, exited) -> node + " exits with status " + exited.status())
@@ -92,9 +105,12 @@ public final class Python {
 
     private Python() {}
 
-    /** Whether the explanation of a verdict may contain what a program has printed or raised. */
-    public static boolean quotesProgram(Verdict verdict) {
-        return verdict.name().endsWith(NO_EXCEPTION.name()) || verdict.name().contains("prints '");
+    /** The nodes whose lines can give a kind of fact. */
+    private static List<Address> reporting(WatchRule.Key fact, Deployment<PythonConfig> run) {
+        return run.groups().stream()
+                .filter(group -> group.config().has(fact))
+                .flatMap(group -> group.nodes().stream())
+                .toList();
     }
 
     private static String raised(String node, ProgramObservation.Raised raised) {

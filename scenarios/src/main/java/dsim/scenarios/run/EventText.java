@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.python.ProgramObservation;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.schema.Quantity;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;

@@ -2,69 +2,159 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
+import dsim.check.Verdict;
+import dsim.document.Numbers;
+import dsim.document.Paragraphs;
+import dsim.document.Section;
 import dsim.document.Status;
-import dsim.scenarios.model.Group;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.python.process.PythonNode;
-import dsim.scenarios.python.process.PythonRun;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.Variation;
 import dsim.sim.Simulation;
 import dsim.sim.socket.Program;
-import java.nio.file.Path;
+import dsim.sim.socket.ProgramException;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Runs a simulation that has Python programs. The only way from a run to a process; the simulator for browsers leaves it out. */
-final class ProgramRun {
+/** Runs a simulation that has programs. The simulator for browsers leaves it out. */
+final class ProgramRun implements TraceSink {
 
-    private ProgramRun() {}
+    private final Programs programs;
+    private final boolean hasChecker;
+    private final List<Checker.Line> lines = new ArrayList<>();
+    private final LocalTraffic traffic = new LocalTraffic();
+    private boolean hasRaised;
+
+    private ProgramRun(Scenario scenario, Programs programs) {
+        this.programs = programs;
+        this.hasChecker =
+                scenario.claims().stream().anyMatch(claim -> Checker.of(claim).isPresent());
+    }
 
     /**
      * Adds the programs to a plan, runs it, and ends all processes.
      *
-     * @throws dsim.sim.socket.ProgramException if Python is missing or killed, or a program needs what is not simulated
+     * @throws ProgramException if the interpreter is missing or killed, a program needs what is not simulated, or a checker is broken
      */
-    static RunResult execute(Scenario scenario, Simulation.Builder plan, Function<Simulation, RunResult> run) {
-        try (PythonRun python = new PythonRun(scenario.seed())) {
-            PythonNode.all(scenario).forEach(node -> plan.program(Group.address(node.name()), python.factory(node)));
-            Simulation simulation = plan.build();
+    static RunResult execute(Scenario scenario, Simulation.Builder plan, Function<Simulation, RunResult> simulate) {
+        try (Programs programs = Programs.open(scenario)) {
+            ProgramRun run = new ProgramRun(scenario, programs);
+            programs.starters().forEach(plan::program);
+            Simulation simulation = plan.sink(run).sink(run.traffic).build();
+            RunResult result;
             try {
-                return withFindings(run.apply(simulation), python);
+                result = simulate.apply(simulation);
             } finally {
                 simulation.programs().forEach(Program::close);
             }
+            return run.completed(result);
         }
     }
 
-    private static RunResult withFindings(RunResult result, PythonRun python) {
-        ImmutableSortedMap.Builder<String, Measured> metrics =
-                ImmutableSortedMap.<String, Measured>naturalOrder().putAll(result.metrics());
-        ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(python.warnings());
-        ImmutableList<Path> unhashed = python.unhashedFiles(result.scenario());
-        if (!unhashed.isEmpty()) {
-            int count = unhashed.size();
-            metrics.put(
-                    PythonRun.UNHASHED,
-                    new Measured(
-                            MetricDefinition.Unit.COUNT, count, OptionalDouble.of(count), false, ImmutableMap.of()));
-            warnings.add("the programs read " + unhashed.get(0).getFileName()
-                    + (count > 1 ? " and " + (count - 1) + " more" : "")
-                    + ", of which records have no hash: 'sweep' reuses no run, and 'replay' cannot name an edit");
+    @Override
+    public void on(TraceEvent event) {
+        hasRaised |= event.subject() instanceof ProgramObservation.Raised;
+        if (hasChecker && event.subject() instanceof ProgramObservation.Output output) {
+            lines.add(new Checker.Line(event.timeNanos(), event.node().host(), output.line()));
         }
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
+
+    private RunResult completed(RunResult result) {
+        Programs.Findings findings = programs.findings();
+        ImmutableList<Verdict> verdicts = checked(result);
+        Status outcome = !verdicts.stream().allMatch(Verdict::holds)
+                ? Status.FAIL
+                : findings.isVacuous() ? Status.VACUOUS : result.outcome();
+        SortedMap<String, Measured> metrics = new TreeMap<>(result.metrics());
+        findings.counts()
+                .forEach((name, count) -> metrics.put(
+                        name,
+                        new Measured(
+                                MetricDefinition.Unit.COUNT,
+                                count,
+                                OptionalDouble.of(count),
+                                false,
+                                ImmutableMap.of())));
+        ImmutableList.Builder<Section> sections =
+                ImmutableList.<Section>builder().addAll(result.sections());
+        if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
+            sections.add(new Paragraphs(
+                    "notVaried",
+                    "Not varied",
+                    ImmutableList.of(Variation.nouns(findings.fixed()) + "; 'hunt' varies them")));
+        }
+        ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
+        traffic.warning(result.scenario()).ifPresent(warnings::add);
         return new RunResult(
                 result.scenario(),
-                result.outcome() == Status.PASS && python.hasIdleRule() ? Status.VACUOUS : result.outcome(),
+                outcome,
                 result.digest(),
                 result.marks(),
                 result.virtualNanos(),
-                result.verdicts(),
+                verdicts,
                 result.ledger(),
-                metrics.buildOrThrow(),
+                ImmutableSortedMap.copyOfSorted(metrics),
                 result.roles(),
-                result.sections(),
+                sections.build(),
                 result.theory(),
                 warnings.addAll(result.warnings()).build(),
                 result.thrown());
+    }
+
+    /** The verdicts with those of the checkers. These judge only a run that has reached its end. */
+    private ImmutableList<Verdict> checked(RunResult result) {
+        ImmutableList<ExpectationSpec> claims = result.scenario().claims();
+        List<Verdict> verdicts = new ArrayList<>(result.verdicts());
+        boolean isAborted = verdicts.size() > claims.size();
+        for (int i = 0; i < claims.size() && !isAborted; i++) {
+            Optional<Checker<?>> checker = Checker.of(claims.get(i));
+            if (checker.isPresent()) {
+                Optional<String> objection = objection(checker.get(), result);
+                verdicts.set(
+                        i,
+                        new Verdict(
+                                verdicts.get(i).name(),
+                                objection.isEmpty(),
+                                1,
+                                result.virtualNanos(),
+                                TraceEvent.noNode(),
+                                objection.orElse("it accepted " + Numbers.counted(lines.size(), "line")),
+                                Optional.empty(),
+                                ImmutableList.of(),
+                                true));
+            }
+        }
+        return ImmutableList.copyOf(verdicts);
+    }
+
+    private Optional<String> objection(Checker<?> checker, RunResult result) {
+        try {
+            return programs.check(checker, lines, result.ledger());
+        } catch (ProgramException e) {
+            if (hasRaised
+                    && result.outcome()
+                            == Status.FAIL) { // an error would hide the program's exception, its likely cause
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
     }
 }

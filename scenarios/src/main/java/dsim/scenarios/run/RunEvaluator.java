@@ -30,6 +30,7 @@ import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.ProgramConfig;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.Digest;
@@ -43,6 +44,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -56,7 +58,7 @@ public final class RunEvaluator {
     private final Digest digest;
     private final Map<Algorithm<?, ?, ?>, Deployment<?>> deployments = new LinkedHashMap<>();
     private final SortedMap<String, Gauge> gauges = new TreeMap<>();
-    private final List<Expectation> expectations = new ArrayList<>();
+    private final List<Claim> claims = new ArrayList<>();
     private final ImmutableMap<String, RoleTracker> roles;
     private final ImmutableList<RoleChanges> changes;
     private final List<TraceSink> sinks = new ArrayList<>();
@@ -145,9 +147,10 @@ public final class RunEvaluator {
         }
     }
 
-    private void expect(ExpectationSpec claim) {
-        Expectation expectation = expectation(claim);
-        expectations.add(expectation);
+    private void expect(ExpectationSpec spec) {
+        Claim claim = claim(spec);
+        claims.add(claim);
+        Expectation expectation = claim.expectation();
         if (!(expectation instanceof Bound)) { // its metric is already a sink
             sinks.add(expectation);
         }
@@ -156,37 +159,46 @@ public final class RunEvaluator {
         }
     }
 
-    private Expectation expectation(ExpectationSpec claim) {
-        String name = ClaimText.of(claim);
-        if (claim instanceof ExpectationSpec.Always always) {
-            return new Invariant(name, condition(always.check()));
-        } else if (claim instanceof ExpectationSpec.Eventually eventually) {
-            return new Eventually(
-                    name,
-                    condition(eventually.check().after(eventually.after())),
-                    eventually.within(),
-                    eventually.after(),
-                    scenario.faults().end());
-        } else if (claim instanceof ExpectationSpec.Finally last) {
-            return new Finally(name, condition(last.check()));
-        } else if (claim instanceof ExpectationSpec.Sometimes sometimes) {
-            return Invariant.sometimes(name, condition(sometimes.check()));
-        } else if (claim instanceof ExpectationSpec.AtEnd atEnd) {
+    private Claim claim(ExpectationSpec spec) {
+        String name = ClaimText.of(spec);
+        if (spec instanceof ExpectationSpec.Always always) {
+            return claim(always.check(), condition -> new Invariant(name, condition));
+        } else if (spec instanceof ExpectationSpec.Eventually eventually) {
+            return claim(
+                    eventually.check().after(eventually.after()),
+                    condition -> new Eventually(
+                            name,
+                            condition,
+                            eventually.within(),
+                            eventually.after(),
+                            scenario.faults().end()));
+        } else if (spec instanceof ExpectationSpec.Finally last) {
+            return claim(last.check(), condition -> new Finally(name, condition));
+        } else if (spec instanceof ExpectationSpec.Sometimes sometimes) {
+            return claim(sometimes.check(), condition -> Invariant.sometimes(name, condition));
+        } else if (spec instanceof ExpectationSpec.AtEnd atEnd) {
             Gauge gauge = Objects.requireNonNull(gauges.get(atEnd.measure().name()));
-            return new Bound(
+            Bound bound = new Bound(
                     name,
                     gauge.metric(),
                     atEnd.min(),
                     atEnd.max(),
                     value -> ClaimText.observed(value, atEnd.measure().unit()));
-        } else if (claim instanceof ExpectationSpec.History history) {
-            return new Linearizable(name, history.model());
+            return new Claim(bound, () -> false, false);
+        } else if (spec instanceof ExpectationSpec.History history) {
+            Linearizable check = new Linearizable(name, history.model());
+            boolean isOfPrograms = scenario.hasPrograms(); // among actors, an empty history is a failure
+            return new Claim(check, () -> isOfPrograms && check.isEmpty(), isOfPrograms);
         }
-        throw new AssertionError("unhandled: " + claim);
+        throw new AssertionError("unhandled: " + spec);
     }
 
-    private <C extends Record> Condition condition(Check<C> check) {
-        return check.condition(deployment(check.algorithm()), views);
+    private <C extends Record> Claim claim(Check<C> check, Function<Condition, Expectation> expectation) {
+        Condition condition = check.condition(deployment(check.algorithm()), views);
+        return new Claim(
+                expectation.apply(condition),
+                condition::isVacuous,
+                ProgramConfig.class.isAssignableFrom(check.algorithm().config()));
     }
 
     @SuppressWarnings("unchecked") // an algorithm and its deployment have the same configuration type
@@ -237,13 +249,14 @@ public final class RunEvaluator {
     public RunResult result(long endNanos, FaultReport ledger, int firstRandomFault, Optional<Abort> abort) {
         sinks.forEach(sink -> sink.onEndOfRun(endNanos));
         ImmutableList.Builder<Verdict> all = ImmutableList.builder();
-        expectations.forEach(expectation -> all.add(expectation.verdict(endNanos)));
+        claims.forEach(claim -> all.add(claim.verdict(endNanos)));
         abort.map(Abort::verdict).ifPresent(all::add);
         ImmutableList<Verdict> verdicts = all.build();
         ImmutableSortedMap<String, Measured> measured = measured();
+        boolean lacksFacts = claims.stream().anyMatch(claim -> claim.isVacuous().getAsBoolean());
         return new RunResult(
                 scenario,
-                outcome(verdicts, ledger.isVacuous() || ledger.isIdleFrom(firstRandomFault)),
+                outcome(verdicts, lacksFacts || ledger.isVacuous() || ledger.isIdleFrom(firstRandomFault)),
                 digest.hex(),
                 digest.checkpoints(),
                 endNanos,
@@ -253,7 +266,7 @@ public final class RunEvaluator {
                 changes.stream().flatMap(each -> each.changes().stream()).collect(ImmutableList.toImmutableList()),
                 hasReport ? sections() : ImmutableList.of(),
                 theories.stream().flatMap(theory -> theory.get().stream()).collect(ImmutableList.toImmutableList()),
-                hasReport ? warnings(verdicts, measured) : ImmutableList.of(),
+                hasReport ? warnings(verdicts, measured) : Warnings.untested(lacksFacts ? verdicts : List.of()),
                 abort.flatMap(Abort::thrown));
     }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
+import dsim.check.Property;
 import dsim.check.Requests;
 import dsim.check.Verdict;
 import dsim.document.Chart;
@@ -27,9 +28,9 @@ import dsim.document.Value;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.python.ProgramObservation;
-import dsim.scenarios.python.Python;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -198,8 +199,9 @@ public final class RunReport {
     }
 
     private String otherVacuity() {
-        return result.scenario().hasPrograms()
-                ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
+        return scenario.hasPrograms() || result.verdicts().stream().anyMatch(verdict -> verdict.evaluated() == 0)
+                ? "a check saw no fact or a watch rule matched no line (see the warnings), or no random fault had an"
+                        + " effect"
                 : "no random fault had an effect, so the run tested none; another seed draws others";
     }
 
@@ -210,12 +212,16 @@ public final class RunReport {
 
     /** The reason why a check passed or failed; for a failure also the last relevant event. */
     public static String explanation(Verdict verdict) {
-        return (Python.quotesProgram(verdict) ? verdict.explanation() : EventText.readable(verdict.explanation()))
+        return (verdict.isVerbatim() ? verdict.explanation() : EventText.readable(verdict.explanation()))
                 + verdict.cause()
-                        .filter(event ->
-                                !(event.subject() instanceof ProgramObservation.Raised)) // it is the explanation
+                        .filter(event -> !isQuoted(event.subject()))
                         .map(event -> "; last change at " + time(event.timeNanos()) + ": " + EventText.words(event))
                         .orElse("");
+    }
+
+    /** Whether the explanation of a check has this observation already. */
+    private static boolean isQuoted(Object observation) {
+        return observation instanceof ProgramObservation.Raised || observation instanceof Property.Event;
     }
 
     // ---- facts
@@ -378,12 +384,18 @@ public final class RunReport {
         }
         result.metrics().forEach((name, measured) -> {
             boolean isUnknown = world == World.LIVE && measured.samples() == 0; // only a simulation could tell
-            boolean isIdle = name.equals(Python.ELECTION_MESSAGES)
-                    && measured.samples() == 0
-                    && result.scenario().hasPrograms();
+            boolean isIdle = measured.samples() == 0 && isOfPrograms(name);
             metrics.add(new Fact(name, IN_SENTENCE.contains(name) || isUnknown || isIdle ? "" : name, value(measured)));
         });
         return new Facts("metrics", "Metrics", metrics.build());
+    }
+
+    /** Programs have the metrics of all kinds of labs, of which most do not apply. */
+    private boolean isOfPrograms(String metric) {
+        return scenario.groups().stream()
+                .filter(Group::runsPrograms)
+                .flatMap(group -> group.algorithm().metrics().stream())
+                .anyMatch(definition -> definition.name().equals(metric));
     }
 
     private String sentence() {

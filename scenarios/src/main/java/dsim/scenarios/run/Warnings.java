@@ -9,7 +9,7 @@ import dsim.fault.Fault;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.python.PythonConfig;
+import java.util.List;
 
 /** Finds limitations of a result, such as checks that were never evaluated. */
 final class Warnings {
@@ -22,11 +22,7 @@ final class Warnings {
         if (scenario.claims().isEmpty()) {
             warnings.add("the scenario has no checks, so every run passes");
         }
-        for (Verdict verdict : verdicts) {
-            if (verdict.holds() && verdict.evaluated() == 0) {
-                warnings.add("'" + verdict.name() + "' was not tested: " + verdict.explanation());
-            }
-        }
+        warnings.addAll(untested(verdicts));
         for (MetricDefinition measure : scenario.measures()) {
             Measured measured = metrics.get(measure.name());
             if (measured != null && measured.samples() == 0) {
@@ -41,13 +37,19 @@ final class Warnings {
         }
         if (losesMessages(scenario)) {
             for (Group group : scenario.groups()) {
-                if (group.program().transport().kind() == Transport.Kind.STREAM
-                        && !(group.program().config() instanceof PythonConfig)) {
+                if (group.program().transport().kind() == Transport.Kind.STREAM && !group.runsPrograms()) {
                     warnings.add("group " + group.name() + " uses streams, where loss becomes delay");
                 }
             }
         }
         return warnings.build();
+    }
+
+    static ImmutableList<String> untested(List<Verdict> verdicts) {
+        return verdicts.stream()
+                .filter(verdict -> verdict.holds() && verdict.evaluated() == 0)
+                .map(verdict -> "'" + verdict.name() + "' was not tested: " + verdict.explanation())
+                .collect(ImmutableList.toImmutableList());
     }
 
     private static boolean losesMessages(Scenario scenario) {

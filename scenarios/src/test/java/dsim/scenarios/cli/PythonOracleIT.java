@@ -7,7 +7,7 @@ import com.google.common.io.Resources;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.python.ProgramObservation;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;

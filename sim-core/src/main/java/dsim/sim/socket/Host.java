@@ -113,6 +113,11 @@ public final class Host {
         return Optional.ofNullable(firstBound.get(kind));
     }
 
+    /** Hints about the datagrams of all nodes that were sent to addresses without a socket, one sentence each. */
+    public ImmutableList<String> strayDatagrams() {
+        return all.strays.hints();
+    }
+
     // ---- calls
 
     public boolean mayBind(String ip) {
@@ -137,6 +142,7 @@ public final class Host {
             return OptionalInt.empty();
         }
         bindings.put(socket, binding);
+        all.strays.onBind(binding);
         if (reuse != Reuse.IMPLICIT) {
             if (hasEnded) {
                 firstBound.clear();

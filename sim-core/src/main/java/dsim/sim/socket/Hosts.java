@@ -18,6 +18,7 @@ public final class Hosts {
     final Kernel kernel;
     final NameTable names = new NameTable();
     final PortTable ports = new PortTable();
+    final StrayDatagrams strays = new StrayDatagrams();
     private final Map<String, Host> byNode = new LinkedHashMap<>();
 
     public Hosts(Kernel kernel) {

@@ -7,6 +7,7 @@ import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
 import dsim.random.Mix;
 import dsim.trace.TraceEvent;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,7 +20,11 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
     void send() {
         Hosts all = sender.host.all;
         if (Ipv4.isGroup(to.host())) {
-            for (Binding member : all.ports.accepting(UDP, to).toList()) {
+            List<Binding> members = all.ports.accepting(UDP, to).toList();
+            if (members.isEmpty()) {
+                all.strays.onMissed(sender.host, to);
+            }
+            for (Binding member : members) {
                 send(member.host, () -> Optional.of(member).filter(member.host::isOpen));
             }
         } else {
@@ -38,6 +43,7 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
     }
 
     private void sendToNoNode() {
+        sender.host.all.strays.onMissed(sender.host, to);
         Packet packet = packet(to);
         kernel().send(packet, () -> kernel().drop(packet, DropReason.NO_SUCH_NODE));
         if (sender.host.nameOf(to.host()).isPresent()) {
@@ -64,10 +70,13 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
 
     private void arrive(Packet packet, Host receiver, Optional<Binding> socket) {
         if (socket.isPresent()) {
+            receiver.all.strays.onUsed(to);
+            receiver.all.strays.onUsed(sender.source(to));
             receiver.post(
                     new SocketEvent.Received(socket.get().socket, sender.source(to), to, bytes), Optional.of(packet));
             return;
         }
+        receiver.all.strays.onMissed(sender.host, to);
         receiver.drop(packet);
         DeliveryTimes times = kernel().route(packet.to(), packet.from(), Mix.finish(packet.id()), REFUSAL_BYTES);
         if (times.copies() > 0) {

@@ -80,7 +80,7 @@ final class ForkServer {
         return names.filter(name -> name.endsWith(".py")).toList();
     }
 
-    private static void setEnvironment(Map<String, String> environment, int hashSeed) {
+    static void setEnvironment(Map<String, String> environment, int hashSeed) {
         String modules = Splitter.on(File.pathSeparator)
                 .omitEmptyStrings()
                 .splitToStream(environment.getOrDefault("PYTHONPATH", ""))

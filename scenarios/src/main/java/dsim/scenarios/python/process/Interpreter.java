@@ -35,6 +35,8 @@ public final class Interpreter {
     /** A child has the hash seed of its server, which decides the order of sets of strings. */
     private static final int HASH_SEEDS = 4;
 
+    private static final int SERVERS_MAX = 8;
+
     private static final Supplier<Interpreter> INSTALLED = Suppliers.memoize(() -> find(System.getenv()));
     private static final Map<Integer, ForkServer> SERVERS = new HashMap<>();
 
@@ -98,9 +100,17 @@ public final class Interpreter {
         }
     }
 
-    /** The server for the runs of a seed. */
-    static synchronized ForkServer server(Seed seed) throws IOException {
-        int hashSeed = 1 + new Rng(StreamKey.of(seed, "hash seed")).below(HASH_SEEDS);
+    static String executable() {
+        return INSTALLED.get().executable;
+    }
+
+    /**
+     * A server for the runs of a seed.
+     *
+     * @param number from 0; consecutive numbers give different hash seeds
+     */
+    static synchronized ForkServer server(Seed seed, int number) throws IOException {
+        int hashSeed = 1 + (new Rng(StreamKey.of(seed, "hash seed")).below(HASH_SEEDS) + number) % SERVERS_MAX;
         ForkServer server = SERVERS.get(hashSeed);
         if (server == null) {
             server = new ForkServer(INSTALLED.get().executable, hashSeed);

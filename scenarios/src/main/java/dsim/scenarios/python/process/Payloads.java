@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Names the messages of programs by their content: by a field such as {@code type}, else by the path of an HTTP request, else by
- * the first word of the text, JSON or pickle. A length before it is skipped. Names enter the digest. Nothing is executed.
+ * the first word of the text, JSON or pickle. A length before it is skipped. These names enter the digest, while
+ * reports show those of {@link MessageNaming}. Nothing is executed.
  */
 final class Payloads {
 
@@ -41,31 +42,29 @@ final class Payloads {
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\x0e-\\x1a\\x7f\\ufffd]");
 
     /** Neither a hash nor a part of a number, date or UUID. */
-    private static final String WORD = "(?<![\\w-])(?![0-9a-f]{8,}\\b)([A-Za-z]\\w{1,31})\\b";
+    static final String WORD = "(?<![\\w-])(?![0-9a-f]{8,}\\b)([A-Za-z]\\w{1,31})\\b";
 
     private static final String HTTP_REQUEST = "[A-Z]{3,7} \\S+ HTTP/1";
     private static final String HTTP_START = HTTP_REQUEST + "|HTTP/1";
     private static final Pattern HTTP_HEAD = Pattern.compile("(?s)(?:" + HTTP_START + ").*\r\n\r\n");
 
-    private static final ImmutableList<Pattern> NAMES = Stream.of(
-                    "(?i)[\"'](?:(?:m|msg|message|request|req)_?)?(?:type|kind|cmd|command|action|method|op|operation|event|rpc|verb)[\"'][:,] ?[\"']"
-                            + WORD,
-                    "<methodName>" + WORD,
-                    "^(?=" + HTTP_REQUEST + ")[A-Z]+ [^ ?]*/([A-Za-z][A-Za-z_-]{1,31})[/? ]",
-                    "^(?=" + HTTP_START + ")([A-Z]+)",
-                    "(?i)[\"'](?:msg|message|request|status|name)[\"']: ?[\"']" + WORD,
-                    WORD)
-            .map(Pattern::compile)
-            .collect(ImmutableList.toImmutableList());
+    /** Where a message states its type. */
+    private static final ImmutableList<Pattern> STATED = patterns(
+            "(?i)[\"'](?:(?:m|msg|message|request|req)_?)?(?:type|kind|cmd|command|action|method|op|operation|event|rpc|verb)[\"'][:,]"
+                + " ?[\"']"
+                    + WORD,
+            "<methodName>" + WORD,
+            "^(?=" + HTTP_REQUEST + ")[A-Z]+ [^ ?]*/([A-Za-z][A-Za-z_-]{1,31})[/? ]",
+            "^(?=" + HTTP_START + ")([A-Z]+)");
+
+    private static final ImmutableList<Pattern> GUESSED =
+            patterns("(?i)[\"'](?:msg|message|request|status|name)[\"']: ?[\"']" + WORD, WORD);
 
     private Payloads() {}
 
     static Payload of(byte[] bytes, boolean isDatagram) {
-        String raw = new String(bytes, 0, Math.min(bytes.length, EXAMINED), StandardCharsets.ISO_8859_1);
-        Optional<String> text = text(raw)
-                .or(() -> pickle(raw))
-                .or(() -> text(LENGTH.matcher(raw).replaceFirst("")));
-        Matcher bitcoin = BITCOIN.matcher(raw);
+        Optional<String> text = textOf(bytes);
+        Matcher bitcoin = BITCOIN.matcher(raw(bytes));
         String type = text.map(Payloads::name).orElseGet(() -> bitcoin.find() ? bitcoin.group(1) : UNNAMED);
         String shown = text.map(Payloads::shortened).orElseGet(() -> hex(bytes));
         return new Payload(type, shown, ByteString.of(bytes), isDatagram);
@@ -79,13 +78,36 @@ final class Payloads {
                         .matches();
     }
 
+    /** The content of a message as a text; empty if it is binary. */
+    static Optional<String> textOf(byte[] bytes) {
+        String raw = raw(bytes);
+        return text(raw).or(() -> pickle(raw)).or(() -> text(LENGTH.matcher(raw).replaceFirst("")));
+    }
+
+    private static String raw(byte[] bytes) {
+        return new String(bytes, 0, Math.min(bytes.length, EXAMINED), StandardCharsets.ISO_8859_1);
+    }
+
+    /** The type that a field, an XML-RPC method or an HTTP path states. */
+    static Optional<String> statedType(String text) {
+        return firstMatch(STATED, text);
+    }
+
     private static String name(String text) {
-        return NAMES.stream()
+        return statedType(text).or(() -> firstMatch(GUESSED, text)).orElse(UNNAMED);
+    }
+
+    static ImmutableList<Pattern> patterns(String... expressions) {
+        return Stream.of(expressions).map(Pattern::compile).collect(ImmutableList.toImmutableList());
+    }
+
+    /** The first group of the first pattern that is found. */
+    static Optional<String> firstMatch(List<Pattern> patterns, String text) {
+        return patterns.stream()
                 .map(name -> name.matcher(text))
                 .filter(Matcher::find)
                 .map(found -> found.group(1).replace('-', '_'))
-                .findFirst()
-                .orElse(UNNAMED);
+                .findFirst();
     }
 
     private static Optional<String> text(String raw) {

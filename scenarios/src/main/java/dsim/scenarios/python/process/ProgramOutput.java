@@ -1,15 +1,11 @@
 package dsim.scenarios.python.process;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.ImmutableList;
 import dsim.document.Numbers;
-import dsim.scenarios.python.ProgramObservation;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.python.Template;
-import dsim.scenarios.python.WatchRule;
+import dsim.scenarios.python.Watch;
 import dsim.sim.socket.Machine;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -24,7 +20,7 @@ final class ProgramOutput {
     private final PythonRun run;
     private final PythonNode node;
     private final Machine machine;
-    private final Function<Template, String> expand;
+    private final Watch watch;
     private int lines;
     private int characters;
     private String lastLine = "";
@@ -33,27 +29,15 @@ final class ProgramOutput {
         this.run = run;
         this.node = node;
         this.machine = machine;
-        this.expand = expand;
+        this.watch = new Watch(node.group(), node.config(), expand, run.idleRules(), machine::emit);
     }
 
-    /** A node with a rule for the leader takes part from its start. If no rule can tell that it leads, its number does. */
     void onStart() {
-        ImmutableList<WatchRule> rules = node.config().watch();
-        List<String> leaders = rules.stream()
-                .flatMap(rule -> rule.leader().stream())
-                .map(Template::text)
-                .toList();
-        if (!leaders.isEmpty()) {
-            machine.emit(new ProgramObservation.KnowsLeader(WatchRule.NONE));
-            if (!leaders.contains(WatchRule.SELF)
-                    && rules.stream().allMatch(rule -> rule.id().isEmpty())) {
-                machine.emit(new ProgramObservation.HasId(String.valueOf(node.number())));
-            }
-        }
+        watch.onStart(node.number());
     }
 
     /**
-     * Reports a line. For each fact, the first rule that matches counts.
+     * Reports a line.
      *
      * @param file empty for the terminal
      */
@@ -69,18 +53,11 @@ final class ProgramOutput {
                     + quotation());
         }
         machine.emit(file.isEmpty() ? new ProgramObservation.Printed(line) : new ProgramObservation.Logged(file, line));
-        Set<Class<?>> set = new HashSet<>();
-        for (WatchRule rule : node.config().watch()) {
-            for (ProgramObservation fact : rule.facts(line, expand)) {
-                run.onMatch(node, rule);
-                if (set.add(fact.getClass())) {
-                    machine.emit(fact);
-                }
-            }
-        }
+        watch.onLine(line);
     }
 
     void onExit(int status) {
+        watch.onExit();
         machine.emit(new ProgramObservation.Exited(status));
         if (status != 0) {
             run.warn(node, "exited with status " + status + quotation());

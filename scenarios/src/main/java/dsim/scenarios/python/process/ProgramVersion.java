@@ -10,10 +10,12 @@ import com.google.common.collect.Multimaps;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.Payload;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +51,7 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
                 .toList();
         SortedMap<String, Path> files = new TreeMap<>();
         try {
-            for (List<PythonNode> group : Multimaps.asMap(Multimaps.index(PythonNode.all(scenario), PythonNode::group))
-                    .values()) {
+            for (List<PythonNode> group : groupsAndCheckers(scenario)) {
                 Path folder = Path.of(group.get(0).config().folder()).toRealPath();
                 for (Path file : ProgramFiles.of(group, typed)) {
                     files.put(group.get(0).group() + ": " + folder.relativize(file), file);
@@ -60,6 +61,17 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
             throw unreadable(e);
         }
         return files;
+    }
+
+    private static List<List<PythonNode>> groupsAndCheckers(Scenario scenario) {
+        ImmutableList<PythonNode> nodes = PythonNode.all(scenario);
+        List<List<PythonNode>> all = new ArrayList<>(
+                Multimaps.asMap(Multimaps.index(nodes, PythonNode::group)).values());
+        scenario.claims().stream()
+                .flatMap(claim -> Checker.of(claim).stream())
+                .forEach(checker -> all.add(
+                        List.of(CheckerProcess.asProgram(checker, nodes.get(0).config()))));
+        return all;
     }
 
     private static String hash(Path file) {

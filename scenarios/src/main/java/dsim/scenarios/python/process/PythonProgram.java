@@ -3,7 +3,7 @@ package dsim.scenarios.python.process;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.python.ProgramObservation;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.python.PythonCommand;
 import dsim.scenarios.python.PythonConfig;
 import dsim.scenarios.python.Template;
@@ -39,8 +39,8 @@ final class PythonProgram implements Program {
         this.node = node;
         this.machine = machine;
         String setup = JsonPrinter.line(setup());
-        this.process = new ShimProcess(run.server(), STEP_LIMIT);
-        this.sockets = new SocketCalls(machine, process, node.config().writes());
+        this.process = new ShimProcess(run.server(node), STEP_LIMIT);
+        this.sockets = new SocketCalls(machine, process, run.writes(node), run.naming(node));
         this.output = new ProgramOutput(run, node, machine, this::expand);
         process.send(ShimProcess.encode(setup));
         node.config().input().forEach(this::type);
@@ -60,6 +60,8 @@ final class PythonProgram implements Program {
                 .put(
                         "restarted",
                         String.valueOf(run.sinceFirstStart(node, machine).toNanos()))
+                .put("preemptive", node.config().switches().arePreemptive())
+                .put("switches", node.config().switches().lines())
                 .put("host", machine.host().name())
                 .put("ip", machine.host().ip())
                 .put("seed", Long.toUnsignedString(machine.random("process").nextLong()))
@@ -142,6 +144,7 @@ final class PythonProgram implements Program {
             case "print" -> output.onLine(text(words, 0), text(words, 1));
             case "exception" ->
                 machine.emit(new ProgramObservation.Raised(text(words, 0), text(words, 1), texts(words, 2)));
+            case "preempted" -> machine.emit(new ProgramObservation.Preempted(text(words, 0)));
             case "warning" -> run.warn(node, text(words, 0));
             case "read" -> run.onRead(Path.of(text(words, 0)));
             case "lost" -> sockets.reportLoss(words);

@@ -6,8 +6,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.python.IdleRules;
 import dsim.scenarios.python.PythonConfig;
-import dsim.scenarios.python.WatchRule;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
@@ -31,26 +31,31 @@ public final class PythonRun implements AutoCloseable {
     private static final int WARNINGS_MAX = 20;
     private static final int NAMES_MAX = 5;
 
-    private record Rule(String group, WatchRule rule) {}
-
+    private final Seed seed;
+    private final ImmutableSet<String> typesInFaults;
     private final ForkServer server;
     private final Path directory;
 
     /** The nodes that each warning is about. */
     private final Map<String, Set<String>> warnings = new LinkedHashMap<>();
 
-    private final Set<Rule> unmatched = new LinkedHashSet<>();
+    private final IdleRules idleRules = new IdleRules();
+    private final Map<String, Integer> disksLost = new HashMap<>();
     private final Map<String, Duration> firstStarts = new HashMap<>();
     private final Set<Path> read = new LinkedHashSet<>();
+    private int startsWithOwnHash;
 
     /**
      * Prepares a run.
      *
+     * @param typesInFaults the types of the single messages that faults name
      * @throws ProgramException if Python cannot be started
      */
-    public PythonRun(Seed seed) {
+    PythonRun(Seed seed, ImmutableSet<String> typesInFaults) {
+        this.seed = seed;
+        this.typesInFaults = typesInFaults;
         try {
-            this.server = Interpreter.server(seed);
+            this.server = Interpreter.server(seed, 0);
             this.directory = server.newDirectory();
             Files.createDirectory(stacks());
         } catch (IOException e) {
@@ -60,7 +65,7 @@ public final class PythonRun implements AutoCloseable {
 
     /** Starts the program of a node, at each start of the node. */
     public Function<Machine, Program> factory(PythonNode node) {
-        node.config().watch().forEach(rule -> unmatched.add(new Rule(node.group(), rule)));
+        idleRules.add(node.group(), node.config());
         return machine -> {
             try {
                 return new PythonProgram(this, node, machine);
@@ -74,9 +79,31 @@ public final class PythonRun implements AutoCloseable {
         return server;
     }
 
-    Path disk(PythonNode node, int disksLost) throws IOException {
+    /** The server for the next process of a node. */
+    ForkServer server(PythonNode node) throws IOException {
+        return node.config().hash() == PythonConfig.Hash.OWN ? Interpreter.server(seed, startsWithOwnHash++) : server;
+    }
+
+    PythonConfig.Writes writes(PythonNode node) {
+        return node.config().writes().in(seed);
+    }
+
+    MessageNaming naming(PythonNode node) {
+        return new MessageNaming(node.config(), typesInFaults);
+    }
+
+    IdleRules idleRules() {
+        return idleRules;
+    }
+
+    Path latestDisk(PythonNode node) throws IOException {
+        return disk(node, disksLost.getOrDefault(node.name(), 0));
+    }
+
+    Path disk(PythonNode node, int lost) throws IOException {
+        disksLost.put(node.name(), lost);
         boolean isShared = node.config().disk() == PythonConfig.Disk.SHARED;
-        return Files.createDirectories(directory.resolve(isShared ? "shared" : node.name() + "." + disksLost));
+        return Files.createDirectories(directory.resolve(isShared ? "shared" : node.name() + "." + lost));
     }
 
     /** The directory in which a process writes its stacks, to a file that is named by its id. */
@@ -108,19 +135,9 @@ public final class PythonRun implements AutoCloseable {
         return ImmutableList.copyOf(Sets.difference(read, hashed));
     }
 
-    void onMatch(PythonNode node, WatchRule rule) {
-        unmatched.remove(new Rule(node.group(), rule));
-    }
-
-    /** Whether a rule of {@code watch:} has matched no line, so that checks may have passed for lack of facts. */
-    public boolean hasIdleRule() {
-        return !unmatched.isEmpty();
-    }
-
     public ImmutableList<String> warnings() {
         ImmutableList.Builder<String> all = ImmutableList.builder();
-        unmatched.forEach(
-                each -> all.add("the watch rule '" + each.rule.line() + "' matched no line of group " + each.group));
+
         warnings.forEach((text, nodes) -> all.add(String.join(", ", Iterables.limit(nodes, NAMES_MAX))
                 + (nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "") + ": " + text));
         return all.build();

@@ -9,14 +9,11 @@ import dsim.sim.socket.Machine;
 import dsim.sim.socket.SocketEvent;
 import dsim.trace.Payload;
 import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 
 /** Passes the socket calls of one process to its host, and the host's events back. See {@code endpoints.py}. */
 final class SocketCalls {
@@ -24,16 +21,11 @@ final class SocketCalls {
     private static final int MESSAGES_MAX = 500_000;
     private static final int MEBIBYTES_MAX = 256;
 
-    /** Messages that begin with data, such as a user's name, would have a type each. */
-    private static final int TYPES_MAX = 64;
-
-    private static final String CONTINUED = "Continued";
-
     private final Machine machine;
     private final Host untracedHost;
     private final ShimProcess process;
     private final PythonConfig.Writes writes;
-    private final Set<String> types = new HashSet<>();
+    private final MessageNaming naming;
 
     /** The writes of this step that are to be merged, by socket. */
     private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
@@ -41,11 +33,12 @@ final class SocketCalls {
     private int messages;
     private long bytesSent;
 
-    SocketCalls(Machine machine, ShimProcess process, PythonConfig.Writes writes) {
+    SocketCalls(Machine machine, ShimProcess process, PythonConfig.Writes writes, MessageNaming naming) {
         this.machine = machine;
         this.untracedHost = machine.host();
         this.process = process;
         this.writes = writes;
+        this.naming = naming;
     }
 
     void report(SocketEvent event) {
@@ -95,7 +88,7 @@ final class SocketCalls {
             case "connect" -> host.connect(socket(words), address(words, 1));
             case "write" -> write(socket(words), counted(words.get(1)));
             case "datagram" -> {
-                Payload payload = named(counted(words.get(3)), true);
+                Payload payload = naming.of(counted(words.get(3)), true);
                 host.sendTo(socket(words), address(words, 1), payload, payload.bytes());
             }
             case "shutdown" -> {
@@ -141,16 +134,6 @@ final class SocketCalls {
         return HexFormat.of().parseHex(hex);
     }
 
-    private Payload named(byte[] bytes, boolean isDatagram) {
-        Payload payload = Payloads.of(bytes, isDatagram);
-        if (types.size() < TYPES_MAX) {
-            types.add(payload.type());
-        }
-        return types.contains(payload.type())
-                ? payload
-                : new Payload(Payloads.UNNAMED, payload.text(), payload.bytes(), isDatagram);
-    }
-
     private void write(int socket, byte[] bytes) {
         boolean isHttp =
                 writes == PythonConfig.Writes.WHOLE && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
@@ -158,10 +141,9 @@ final class SocketCalls {
             held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
         } else if (writes == PythonConfig.Writes.SPLIT && bytes.length > 1) {
             int cut = 1 + machine.random("splits").below(bytes.length - 1);
-            writePart(socket, named(bytes, false).type(), Arrays.copyOf(bytes, cut));
-            writePart(socket, CONTINUED, Arrays.copyOfRange(bytes, cut, bytes.length));
+            naming.split(bytes, cut).forEach(part -> write(socket, part));
         } else {
-            write(socket, named(bytes, false));
+            write(socket, naming.of(bytes, false));
         }
     }
 
@@ -169,14 +151,9 @@ final class SocketCalls {
         machine.host().write(socket, payload, payload.bytes());
     }
 
-    private void writePart(int socket, String type, byte[] bytes) {
-        Payload part = Payloads.of(bytes, false);
-        write(socket, new Payload(type, part.text(), part.bytes(), false));
-    }
-
     /** Sends the merged writes. */
     void flush() {
-        held.forEach((socket, bytes) -> write(socket, named(bytes.toByteArray(), false)));
+        held.forEach((socket, bytes) -> write(socket, naming.of(bytes.toByteArray(), false)));
         held.clear();
     }
 }

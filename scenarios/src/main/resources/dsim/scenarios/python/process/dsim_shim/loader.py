@@ -16,7 +16,7 @@ from builtins import open as real_open
 from importlib.machinery import SourceFileLoader
 from os import getpid, listdir, rename
 
-from . import channel, identity, patching, reports, scheduler
+from . import channel, identity, patching, preemption, reports, scheduler
 
 _ALWAYS_LOADED = frozenset(("os", "io", "abc", "codecs", "site", "stat", "__main__", *sys.builtin_module_names))
 
@@ -28,6 +28,7 @@ def _compile(source: bytes, path: str) -> types.CodeType:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # a process that finds the code in the cache must print the same
         tree = ast.parse(source, path)
+        preemption.mark(tree, path)
         for node in ast.walk(tree):
             if isinstance(node, ast.While):
                 node.body.insert(0, ast.Expr(ast.Call(ast.Name("__dsim_round__", ast.Load()), [], [])))
@@ -40,7 +41,7 @@ def _compile(source: bytes, path: str) -> types.CodeType:
 def _load(path: str) -> types.CodeType:
     with real_open(path, "rb") as file:
         source = file.read()
-    cached = os.path.join(cache, hashlib.sha256(os.fsencode(path) + source).hexdigest())
+    cached = os.path.join(cache, hashlib.sha256(bytes([preemption.is_on]) + os.fsencode(path) + source).hexdigest())
     if not os.path.exists(cached):
         draft = f"{cached}.{getpid()}"
         with real_open(draft, "wb") as output:

@@ -27,6 +27,7 @@ from . import (
     identity,
     loader,
     names,
+    preemption,
     processes,
     relatives,
     reports,
@@ -84,6 +85,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     scheduler.start(int(setup["seed"]), processes.idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
+    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"])
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()

@@ -1,4 +1,4 @@
-package dsim.scenarios.python;
+package dsim.scenarios.program;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Observation;
@@ -6,8 +6,14 @@ import dsim.actor.Observation;
 /** What is observed of programs. Places are written {@code bully.py:12}. */
 public sealed interface ProgramObservation extends Observation {
 
+    /** A line of output. */
+    sealed interface Output extends ProgramObservation {
+
+        String line();
+    }
+
     /** A line on standard output or standard error. */
-    record Printed(String line) implements ProgramObservation {
+    record Printed(String line) implements Output {
         @Override
         public String toString() {
             return '"' + line + '"';
@@ -15,7 +21,7 @@ public sealed interface ProgramObservation extends Observation {
     }
 
     /** A line written to a text file. */
-    record Logged(String file, String line) implements ProgramObservation {
+    record Logged(String file, String line) implements Output {
         @Override
         public String toString() {
             return file + ": \"" + line + '"';
@@ -49,7 +55,16 @@ public sealed interface ProgramObservation extends Observation {
         }
     }
 
-    /** See {@link WatchRule#id}. */
+    /** A thread is stopped between two steps, so that others may run. */
+    record Preempted(String place) implements ProgramObservation {
+
+        @Override
+        public String toString() {
+            return "thread switch at " + place;
+        }
+    }
+
+    /** The identity by which other nodes name this one. */
     record HasId(String id) implements ProgramObservation {
         @Override
         public String toString() {
@@ -57,7 +72,7 @@ public sealed interface ProgramObservation extends Observation {
         }
     }
 
-    /** See {@link WatchRule#leader}. */
+    /** The leader that a node accepts: {@code self}, {@code other}, {@code none}, or an identity. */
     record KnowsLeader(String leader) implements ProgramObservation {
         @Override
         public String toString() {

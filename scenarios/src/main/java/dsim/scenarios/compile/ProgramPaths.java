@@ -1,0 +1,85 @@
+package dsim.scenarios.compile;
+
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.SourceRange;
+import dsim.scenarios.yaml.Tree;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The values of a scenario that say where code is: the folders of groups, and the files of checkers. */
+public final class ProgramPaths {
+
+    static final String FOLDER = "folder";
+    static final String CHECKER = "checker";
+
+    /** A key of a mapping that has a path, or would have one by default. */
+    private record Place(Tree.Mapping mapping, String key) {
+
+        String get() {
+            return mapping.text(key).orElse(".");
+        }
+
+        void set(String path) {
+            SourceRange place = SourceRange.beginningOf(Source.commandLine(path));
+            mapping.put(key, place, new Tree.Leaf(place, path, true));
+        }
+    }
+
+    private ProgramPaths() {}
+
+    private static List<Place> folders(Tree.Mapping scenario) {
+        return scenario.mappingsIn("nodes").values().stream()
+                .filter(group -> group.value(PythonFormat.PYTHON).isPresent())
+                .map(group -> new Place(group, FOLDER))
+                .toList();
+    }
+
+    private static List<Place> all(Tree.Mapping scenario) {
+        List<Place> places = new ArrayList<>(folders(scenario));
+        for (Tree.Mapping expectation : scenario.mappingsIn("expect").values()) {
+            if (expectation.value("finally").orElse(null) instanceof Tree.Mapping check
+                    && check.value(CHECKER).isPresent()) {
+                places.add(new Place(check, CHECKER));
+            }
+        }
+        return places;
+    }
+
+    /** Makes a path relative to the loader instead of the scenario file, so that the resolved scenario needs no file. */
+    static String rebase(Tree.Mapping mapping, String key) {
+        String given = mapping.text(key).orElseThrow();
+        SourceRange place = mapping.valuePlace(key);
+        Source source =
+                place.origin().kind() == Source.Kind.DEFAULT ? mapping.place().origin() : place.origin();
+        String path = source.kind() == Source.Kind.FILE
+                ? ScenarioTree.beside(source.name(), given).replaceFirst("(.)/\\.$", "$1")
+                : given;
+        mapping.put(key, mapping.keyPlace(key), new Tree.Leaf(place, path, true));
+        return path;
+    }
+
+    /** Gives a scenario as written the paths of the resolved one, so that it can be saved in the directory of the loader. */
+    static Tree.Mapping withPathsOf(Tree.Mapping resolved, Tree.Mapping written) {
+        Iterator<Place> rebased = all(resolved).iterator();
+        all(written).forEach(place -> place.set(rebased.next().get()));
+        return written;
+    }
+
+    /** Replaces all paths of a scenario. */
+    public static Tree.Mapping map(Tree.Mapping scenario, UnaryOperator<String> replacement) {
+        all(scenario).forEach(place -> place.set(replacement.apply(place.get())));
+        return scenario;
+    }
+
+    /** Gives a folder to the groups of programs that name none; if each of them names one, to all. */
+    public static Tree.Mapping withFolder(Tree.Mapping scenario, String folder) {
+        List<Place> all = folders(scenario);
+        List<Place> unnamed = all.stream()
+                .filter(place -> place.mapping.value(FOLDER).isEmpty())
+                .toList();
+        (unnamed.isEmpty() ? all : unnamed).forEach(place -> place.set(folder));
+        return scenario;
+    }
+}

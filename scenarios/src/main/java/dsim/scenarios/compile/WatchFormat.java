@@ -1,0 +1,54 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.scenarios.python.LinePattern;
+import dsim.scenarios.python.Template;
+import dsim.scenarios.python.WatchRule;
+import dsim.scenarios.schema.Parameter;
+import dsim.scenarios.schema.Parameters;
+import dsim.scenarios.schema.RecordType;
+import dsim.scenarios.schema.Scalar;
+import dsim.scenarios.schema.Scope;
+import dsim.scenarios.schema.ValueType;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.schema.Values;
+import dsim.scenarios.yaml.SourceRange;
+import dsim.scenarios.yaml.Tree;
+import java.util.List;
+import java.util.Optional;
+
+/** The format of a rule of {@code watch:}. */
+final class WatchFormat {
+
+    static final Scalar<Template> TEMPLATE = ValueTypes.TEXT.map("a text (in quotes if it has braces)", Template::new);
+    static final Scalar<LinePattern> PATTERN = ValueTypes.TEXT.map("a text or regular expression", LinePattern::of);
+
+    private static final Parameter<LinePattern> LINE =
+            Parameter.of("line", PATTERN, "text or regular expression in a printed line");
+    private static final ImmutableMap<WatchRule.Key, Parameter<Optional<Template>>> VALUES = Maps.toMap(
+            List.of(WatchRule.Key.values()),
+            key -> Parameter.of(key.toString(), ValueTypes.maybe(TEMPLATE), key.doc()));
+
+    static final ValueType<WatchRule> RULE = RecordType.checked(
+            "a rule such as {line: I lead, leader: self}",
+            Parameters.of(LINE).and(VALUES.values().asList()),
+            WatchFormat::rule);
+
+    private WatchFormat() {}
+
+    private static Optional<WatchRule> rule(Values values, Tree.Mapping mapping, Scope scope) {
+        ImmutableMap.Builder<WatchRule.Key, Template> given = ImmutableMap.builder();
+        VALUES.forEach((key, parameter) -> values.get(parameter).ifPresent(value -> given.put(key, value)));
+        WatchRule rule = new WatchRule(values.get(LINE), given.buildOrThrow());
+        warnIfLiteral(rule.line(), mapping.valuePlace(LINE.name()), scope);
+        return Optional.of(rule);
+    }
+
+    /** Such a pattern may be a copied line, or a mistake. */
+    static void warnIfLiteral(LinePattern pattern, SourceRange place, Scope scope) {
+        pattern.problem()
+                .ifPresent(problem ->
+                        scope.diagnostics().warning(place, "matched as plain text only, since it is an " + problem));
+    }
+}

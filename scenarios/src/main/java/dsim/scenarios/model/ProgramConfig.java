@@ -1,0 +1,4 @@
+package dsim.scenarios.model;
+
+/** Marks the configuration of a group whose nodes run programs in processes of their own, in the place of actors. */
+public interface ProgramConfig {}

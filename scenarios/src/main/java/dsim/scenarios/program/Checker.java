@@ -1,0 +1,42 @@
+package dsim.scenarios.program;
+
+import dsim.algorithm.CheckDefinition;
+import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
+import dsim.check.Condition;
+import dsim.scenarios.model.ExpectationSpec;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * The check {@code {checker: FILE}}: a program of the user judges the finished run. Its condition only holds the place of the
+ * verdict, which {@link Programs#check} gives.
+ *
+ * @param folder the absolute path of the directory that has the file
+ * @param file the name of the file
+ */
+public record Checker<C>(String folder, String file) implements BiFunction<Deployment<C>, SharedAggregates, Condition> {
+
+    public static final String DOC = "the function check(run) of a Python file returns";
+
+    /** A line that a program has printed or logged. */
+    public record Line(long atNanos, String node, String text) {}
+
+    /** The check as the expectations of a scenario hold it. */
+    public CheckDefinition<C> definition() {
+        return new CheckDefinition<>("checker " + file, DOC, this);
+    }
+
+    /** The checker of an expectation, if it has one. */
+    public static Optional<Checker<?>> of(ExpectationSpec claim) {
+        Object condition = claim instanceof ExpectationSpec.Finally last
+                ? last.check().definition().condition()
+                : "";
+        return condition instanceof Checker<?> checker ? Optional.of(checker) : Optional.empty();
+    }
+
+    @Override
+    public Condition apply(Deployment<C> run, SharedAggregates shared) {
+        return Condition.until(event -> Optional.empty(), () -> "it was not called, since the run ended early");
+    }
+}

@@ -1,0 +1,36 @@
+package dsim.scenarios.program;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** What differs between the real runs of a program, but between its simulated runs only if a key of its group says so. */
+public enum Variation {
+    SWITCHES("switches", "anywhere", "thread switches"),
+    WRITES("writes", "random", "TCP writes that merge or split"),
+    HASH("hash", "own", "hash() in each process");
+
+    private final String key;
+    private final String drawn;
+    private final String noun;
+
+    Variation(String key, String drawn, String noun) {
+        this.key = key;
+        this.drawn = drawn;
+        this.noun = noun;
+    }
+
+    /** The key of a group. */
+    public String key() {
+        return key;
+    }
+
+    /** The value of the key that leaves the choice to the seed. */
+    public String drawn() {
+        return drawn;
+    }
+
+    /** Such as {@code thread switches, hash() in each process}. */
+    public static String nouns(Collection<Variation> variations) {
+        return variations.stream().map(each -> each.noun).collect(Collectors.joining(", "));
+    }
+}

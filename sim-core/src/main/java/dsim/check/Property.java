@@ -1,0 +1,114 @@
+package dsim.check;
+
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.actor.Observation;
+import java.util.Collection;
+
+/**
+ * Standard properties of distributed algorithms. Nodes emit {@linkplain Event events}, and the conditions judge them across nodes.
+ * An algorithm offers one in its description: {@code .check("agreement", "no two decisions differ", run -> Property.agreement())}.
+ * A condition that has seen none of its events is {@linkplain Condition#isVacuous vacuous}.
+ */
+public final class Property {
+
+    private Property() {}
+
+    /** What a node reports for these conditions. */
+    public sealed interface Event extends Observation {
+
+        /** The line of output that the event was read from, which explanations quote; empty if there is none. */
+        String line();
+    }
+
+    /**
+     * A node has decided.
+     *
+     * @param key what the decision is about, such as a slot of a log; empty if there is only one decision
+     */
+    public record Decided(String key, String value, String line) implements Event {
+
+        public Decided(String key, String value) {
+            this(key, value, "");
+        }
+
+        @Override
+        public String toString() {
+            return "decided " + value + (key.isEmpty() ? "" : " for " + key);
+        }
+    }
+
+    /**
+     * A node has delivered a message to its application.
+     *
+     * @param message identifies the message among all of the run
+     */
+    public record Delivered(String message, String line) implements Event {
+
+        public Delivered(String message) {
+            this(message, "");
+        }
+
+        @Override
+        public String toString() {
+            return "delivered " + message;
+        }
+    }
+
+    /**
+     * A node has acquired a lock.
+     *
+     * @param holder distinguishes the holders within one node, such as threads; empty for the node itself
+     */
+    public record Acquired(String lock, String holder, String line) implements Event {
+
+        public Acquired(String lock) {
+            this(lock, "", "");
+        }
+
+        @Override
+        public String toString() {
+            return "acquired " + lock;
+        }
+    }
+
+    /**
+     * A node has released a lock.
+     *
+     * @param holder as in {@link Acquired}
+     */
+    public record Released(String lock, String holder, String line) implements Event {
+
+        public Released(String lock) {
+            this(lock, "", "");
+        }
+
+        @Override
+        public String toString() {
+            return "released " + lock;
+        }
+    }
+
+    /** No two decisions for a key differ, not even those of one node before and after a restart. */
+    public static Condition agreement() {
+        return new Agreement();
+    }
+
+    /** No two nodes deliver two messages in different orders. A node's order begins again when it restarts. */
+    public static Condition sameOrder() {
+        return new SameOrder();
+    }
+
+    /**
+     * Every member that has stayed up has delivered, once, what any node has delivered. This is false while a message is on its
+     * way, and true before the first one, so it suits {@link Finally}.
+     */
+    public static Condition exactlyOnce(Collection<Address> members) {
+        return new ExactlyOnce(ImmutableSet.copyOf(members));
+    }
+
+    /** No lock ever has two holders. A crash releases the locks of its node; a pause does not. */
+    public static Condition mutualExclusion() {
+        return new MutualExclusion();
+    }
+}

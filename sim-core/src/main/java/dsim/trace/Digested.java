@@ -1,0 +1,18 @@
+package dsim.trace;
+
+import dsim.actor.ByteString;
+
+/** What the digest covers of the subject of an event. */
+final class Digested {
+
+    /** The name and the components of this record are format: its fingerprints are in stored digests. */
+    record Payload(String type, String text, ByteString bytes, boolean isDatagram) {}
+
+    private Digested() {}
+
+    static Object of(Object subject) {
+        return subject instanceof dsim.trace.Payload payload
+                ? new Payload(payload.digestType(), payload.text(), payload.bytes(), payload.isDatagram())
+                : subject;
+    }
+}
