@@ -33,6 +33,8 @@ class PythonOracleIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "changes.py",
+                "events.py",
                 "tcp.py",
                 "udp.py",
                 "concurrency.py",

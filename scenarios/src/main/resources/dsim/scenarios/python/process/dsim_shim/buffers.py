@@ -35,7 +35,8 @@ def _guarded(buffer: Any, *sides: tuple[str, ...]) -> type:
     methods: dict[str, Callable[..., Any]] = {}
     for side, names in enumerate(sides):
         methods.update({name: _guard(methods.get(name, getattr(buffer, name)), side) for name in names})
-    return type(buffer.__name__, (buffer,), {"__init__": initialize, "__module__": "_io", **methods})
+    methods.update(__init__=initialize, __repr__=lambda file: "<_io." + buffer.__repr__(file)[1:])
+    return type(buffer.__name__, (buffer,), {"__module__": "_io", **methods})
 
 
 def install() -> None:

@@ -141,7 +141,7 @@ def _divert(
     real = on_files or getattr(module, name)
 
     def call(file: Any, *args: Any, **options: Any) -> Any:
-        descriptor = file if isinstance(file, int) else file.fileno()
+        descriptor = file.fileno() if hasattr(file, "fileno") else file
         is_simulated = descriptor in endpoints.descriptors or (on_input and descriptor == 0)
         return (simulated if is_simulated else real)(descriptor, *args, **options)
 

@@ -12,7 +12,7 @@ from .patching import after_import, replace
 
 _EVENTS = frozenset((
     "socket.__new__", "socket.sethostname", "os.forkpty", "os.exec", "os.posix_spawn", "os.system",
-    "os.kill", "os.killpg", "signal.pthread_kill",
+    "os.kill", "os.killpg", "signal.pthread_kill", "cpython.PyInterpreterState_New",
 ))  # fmt: skip
 
 _REDIRECTED_EVENTS = frozenset((
@@ -38,6 +38,8 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         reports.unsupported(event)
     elif event in _REDIRECTED_EVENTS and not _is_redirected(event, arguments, sys._getframe(1)):
         reports.unsupported(event.replace("os.", "posix."))
+    elif event == "ctypes.dlsym" and arguments[1] == "PyThreadState_SetAsyncExc":  # it needs the real id of a thread
+        reports.unsupported(arguments[1])
     elif event == "import" and (package := arguments[0].partition(".")[0]) in _NATIVE_PACKAGES:
         if PathFinder.find_spec(package):  # else the import fails, which libraries that merely try it expect
             reports.unsupported("import " + arguments[0])
@@ -53,6 +55,7 @@ def _refuse(module: str, cls: str, method: str, call: str) -> None:
 def start() -> None:
     replace(_posixsubprocess, fork_exec=reports.refusal("starting a process"))
     after_import("_posixshmem", lambda shm: replace(shm, shm_open=reports.refusal("multiprocessing.shared_memory")))
+    after_import("_queue", lambda queue: replace(queue, SimpleQueue=reports.refusal("_queue.SimpleQueue")))
     _refuse("ssl", "SSLContext", "wrap_socket", "ssl.SSLContext.wrap_socket")
     _refuse("ssl", "SSLContext", "wrap_bio", "ssl.SSLContext.wrap_bio")
     _refuse("tkinter", "Tk", "__init__", "tkinter.Tk")

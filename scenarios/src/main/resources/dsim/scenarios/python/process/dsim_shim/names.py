@@ -63,6 +63,7 @@ def parse(address: object, family: int, call: str) -> Address:
         raise TypeError(f"{call}(): AF_INET address must be tuple, not {type(address).__name__}")
     if len(address) != 2 and family == AF_INET:
         raise TypeError("AF_INET address must be a pair (host, port)")
+    _check_flow(address, call)
     port = operator.index(address[1])
     if not 0 <= port <= 65535:
         raise OverflowError(f"{call}(): port must be 0-65535.")
@@ -75,11 +76,24 @@ def present(address: Address, family: int) -> tuple[Any, ...]:
     return ({ANY: "::", LOOPBACK: "::1"}.get(ip, _MAPPED + ip), port, 0, 0) if family == AF_INET6 else (ip, port)
 
 
+def _service(port: Any) -> int:
+    name = (port.encode() if isinstance(port, str) else port).decode() if isinstance(port, (str, bytes)) else ""
+    try:
+        return _socket.getservbyname(name) if name[:1].isalpha() else int(port or 0)
+    except (OSError, ValueError):
+        raise _socket.gaierror(_socket.EAI_SERVICE, "Servname not supported for ai_socktype") from None
+
+
+def _check_flow(address: tuple[Any, ...], call: str) -> None:
+    if len(address) > 2 and not 0 <= address[2] <= 0xFFFFF:
+        raise OverflowError(f"{call}(): flowinfo must be 0-1048575.")
+
+
 def _getaddrinfo(
     host: object, port: Any, family: int = 0, type: int = 0, proto: int = 0, flags: int = 0
 ) -> list[tuple[Any, ...]]:
     ip = resolve(host) if host is not None else ANY if flags & _socket.AI_PASSIVE else LOOPBACK
-    number = _socket.getservbyname(port) if isinstance(port, str) and port.isalpha() else int(port or 0)
+    number = _service(port)
     family = family or (AF_INET6 if ":" in str(host) else AF_INET)
     return [
         (family, kind, protocol, "", present((ip, number), family))
@@ -96,6 +110,9 @@ def _gethostbyaddr(host: str) -> tuple[str, list[str], list[str]]:
 
 
 def _getnameinfo(address: Address, flags: int) -> tuple[str, str]:
+    if not isinstance(address, tuple):
+        raise TypeError("getnameinfo() argument 1 must be a tuple")
+    _check_flow(address, "getnameinfo")
     ip = resolve(address[0])
     return ip if flags & _socket.NI_NUMERICHOST else name_of(ip) or ip, str(address[1])
 

@@ -15,7 +15,8 @@ _hooks: dict[str, list[Callable[[Any], None]]] = {}
 class Builtin:
     """A function that, like one written in C, does not become a method when a class stores it."""
 
-    def __init__(self, name: str, function: Callable[..., Any]) -> None:
+    def __init__(self, module: str, name: str, function: Callable[..., Any]) -> None:
+        self.__module__ = module
         self.__name__ = self.__qualname__ = name
         self._function = function
 
@@ -27,7 +28,7 @@ def replace(owner: object, /, **replacements: object) -> None:
     """Sets attributes of a module or class."""
     for name, value in replacements.items():
         is_builtin = isinstance(owner, types.ModuleType) and isinstance(value, types.FunctionType)
-        setattr(owner, name, Builtin(name, value) if is_builtin and callable(value) else value)
+        setattr(owner, name, Builtin(vars(owner)["__name__"], name, value) if is_builtin and callable(value) else value)
 
 
 def replace_in_c_class(owner: type, /, **replacements: object) -> None:
@@ -44,7 +45,7 @@ def hide(*modules: str) -> None:
 
 def after_import(name: str, hook: Callable[[Any], None]) -> None:
     """Calls the hook with a module of the library as soon as it is imported."""
-    if name in sys.modules:
+    if sys.modules.get(name):
         hook(sys.modules[name])
     else:
         _hooks.setdefault(name, []).append(hook)

@@ -6,6 +6,7 @@ import errno
 import operator
 import select
 from collections.abc import Callable, Iterable
+from os import fstat
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any
 
@@ -35,7 +36,11 @@ def _events(descriptor: int) -> int:
         )
     if descriptor == 0:
         return POLLIN * bool(terminal.keyboard.typed)
-    return POLLIN | POLLOUT if descriptor < endpoints.FIRST_DESCRIPTOR else POLLNVAL
+    try:
+        fstat(descriptor)
+    except OSError:
+        return POLLNVAL
+    return POLLIN | POLLOUT
 
 
 def _wait(is_ready: Callable[[], object], seconds: float | None) -> None:
@@ -128,6 +133,8 @@ class Epoll:
     def register(self, fd: object, eventmask: int = POLLIN | POLLPRI | POLLOUT) -> None:
         if self._has(fd):
             raise endpoints.error(errno.EEXIST)
+        if _descriptor(fd) > 2 and _descriptor(fd) not in endpoints.descriptors:
+            raise endpoints.error(errno.EPERM)  # a file
         self._interests[_descriptor(fd)] = Interest(_descriptor(fd), eventmask)
 
     def modify(self, fd: object, eventmask: int) -> None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import _random
 import gc
+import itertools
 from _thread import allocate_lock, get_ident
 from collections.abc import Callable
 
@@ -22,6 +23,10 @@ POLL_WORK = 200
 """The work of a call that could have waited and did not."""
 
 NAPS_UNTIL_WARNING = 100
+
+POLLING_NANOS = 5 * MILLISECOND
+"""The time that a thread has spent on reading clocks before a nap, if it does so in at least every second round."""
+
 STEPS_PER_COLLECTION = 200
 
 
@@ -61,6 +66,7 @@ tasks = [main]
 
 _steps = 0
 _collected_at = 0
+_polling_naps = itertools.count()
 _choices = _random.Random()
 _idle: Callable[[int], None]
 
@@ -175,6 +181,8 @@ def charge(work: int = 1) -> None:
         task.naps += 1
         if task.naps == NAPS_UNTIL_WARNING:
             reports.warn("busy loop: it never waits")
+        elif now - step_time >= POLLING_NANOS and next(_polling_naps) >= NAPS_UNTIL_WARNING:
+            reports.warn("busy loop: it polls a clock, which makes the run slow; time.sleep takes no real time")
         nap((10 if task.naps < NAPS_UNTIL_WARNING else 100) * MILLISECOND)
 
 

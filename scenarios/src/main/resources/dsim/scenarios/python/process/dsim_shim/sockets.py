@@ -5,6 +5,7 @@ from __future__ import annotations
 import _socket
 import errno
 import operator
+import os
 import sys
 from _socket import AF_INET, AF_INET6, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from collections.abc import Callable, Iterable
@@ -24,6 +25,18 @@ HANDSHAKE_SECONDS = 1.0
 A non-blocking call does not wait for a handshake that has lost a segment.
 """
 
+_ANCILLARY_OPTIONS = [
+    (level, getattr(_socket, name, number))
+    for level, name, number in (
+        (_socket.IPPROTO_IP, "IP_PKTINFO", 8),
+        (_socket.IPPROTO_IP, "IP_RECVTOS", 13),
+        (_socket.IPPROTO_IPV6, "IPV6_RECVPKTINFO", 49),
+        (_socket.IPPROTO_IPV6, "IPV6_RECVHOPLIMIT", 51),
+        (_socket.IPPROTO_IPV6, "IPV6_RECVTCLASS", 66),
+    )
+]
+"""With them, `recvmsg` returns more than the data. The numbers are those of Linux."""
+
 _NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
 _KIND_FLAGS = _NONBLOCK | getattr(_socket, "SOCK_CLOEXEC", 0)
 
@@ -33,6 +46,17 @@ def _bytes(data: Any) -> bytes:
         return bytes(memoryview(data))
     except TypeError:
         raise TypeError(f"a bytes-like object is required, not '{type(data).__name__}'") from None
+
+
+def _c_int(value: int) -> int:
+    if not -(1 << 31) <= operator.index(value) < 1 << 31:
+        raise OverflowError("Python int too large to convert to C int")
+    return value
+
+
+def _close(descriptor: int) -> None:
+    endpoints.lookup(_c_int(descriptor))
+    endpoints.close(descriptor)
 
 
 def scatter(data: bytes, views: Iterable[memoryview]) -> int:
@@ -57,6 +81,11 @@ class Socket:
             if type & _NONBLOCK:
                 self._dsim_timeout = 0.0
             fileno = Endpoint(int(family), kind).open()
+        elif _c_int(fileno) < 0:
+            raise ValueError("negative file descriptor")
+        elif fileno not in endpoints.descriptors:
+            os.fstat(fileno)
+            raise error(errno.ENOTSOCK)
         self._dsim_endpoint = endpoints.lookup(fileno)
         self._dsim_endpoint.is_nonblocking |= self._dsim_timeout == 0
         self._dsim_descriptor = fileno
@@ -117,7 +146,8 @@ class Socket:
         endpoint.bind(local)
         scheduler.after_system_call()
 
-    def listen(self, _backlog: int = 0) -> None:
+    def listen(self, backlog: int = 0) -> None:
+        _c_int(backlog)
         endpoint = self.__open()
         if endpoint.kind == SOCK_DGRAM or endpoint.was_connected:
             raise error(errno.EOPNOTSUPP if endpoint.kind == SOCK_DGRAM else errno.EINVAL)
@@ -170,7 +200,7 @@ class Socket:
 
     def shutdown(self, how: int) -> None:
         endpoint = self.__after_handshake()
-        ends_reading = how != _socket.SHUT_WR
+        ends_reading = _c_int(how) != _socket.SHUT_WR
         if endpoint.is_listening:
             if ends_reading:
                 endpoint.unbind(resets=True)
@@ -186,9 +216,15 @@ class Socket:
         return descriptor
 
     def close(self) -> None:
+        if (descriptor := Socket.detach(self)) >= 0:
+            _close(descriptor)
+
+    def __del__(self) -> None:
         endpoints.close(Socket.detach(self))
 
-    __del__ = close
+    def __repr__(self) -> str:
+        endpoint = self._dsim_endpoint
+        return f"<socket object, fd={self._dsim_descriptor}, family={endpoint.family}, type={endpoint.kind}, proto=0>"
 
     # Sending
 
@@ -223,16 +259,18 @@ class Socket:
     def sendall(self, data: object, flags: int = 0) -> None:
         self.__send(_bytes(data), flags, None)
 
-    def sendto(self, data: object, *flags_and_address: object) -> int:
+    def sendto(self, data: object, *flags_and_address: Any) -> int:
         if len(flags_and_address) not in (1, 2):
             raise TypeError(f"sendto() takes 2 or 3 arguments ({len(flags_and_address) + 1} given)")
-        names.parse(flags_and_address[-1], self._dsim_endpoint.family, "sendto")
-        return self.__send(_bytes(data), 0, flags_and_address[-1])
+        *flags, address = flags_and_address
+        content, checked = _bytes(data), _c_int(flags[0]) if flags else 0
+        names.parse(address, self._dsim_endpoint.family, "sendto")
+        return self.__send(content, checked, address)
 
-    def sendmsg(self, buffers: Iterable[object], ancillary: object = (), flags: int = 0, address: object = None) -> int:
-        if ancillary:
+    def sendmsg(self, buffers: Iterable[object], ancillary: Any = (), flags: int = 0, address: object = None) -> int:
+        if list(ancillary):
             reports.unsupported("sendmsg with ancillary data")
-        return self.__send(b"".join(map(_bytes, buffers)), flags, address)
+        return self.__send(b"".join(map(_bytes, buffers)), _c_int(flags), address)
 
     # Receiving
 
@@ -265,12 +303,19 @@ class Socket:
     def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
         return Socket.recvfrom_into(self, buffer, nbytes, flags)[0]
 
-    def recvmsg(self, size: int, _ancillary: int = 0, flags: int = 0) -> tuple[bytes, list[object], int, object]:
-        data, sender = Socket.recvfrom(self, size, flags)
-        return data, [], 0, sender
+    def recvmsg(self, size: int, ancillary: int = 0, flags: int = 0) -> tuple[bytes, list[object], int, object]:
+        if min(_c_int(size), _c_int(ancillary), 0) < 0:
+            raise ValueError("negative buffer size in recvmsg()")
+        endpoint = self.__open()
+        if ancillary and any(endpoint.options.get(option) for option in _ANCILLARY_OPTIONS):
+            reports.unsupported("recvmsg with ancillary data")
+        data, sender = Socket.recvfrom(self, size if endpoint.kind == SOCK_STREAM else DATAGRAM_MAX, _c_int(flags))
+        return data[:size], [], _socket.MSG_TRUNC * (len(data) > size), sender
 
     def recvmsg_into(self, buffers: Iterable[Any], ancillary: int = 0, flags: int = 0) -> tuple[Any, ...]:
         views = [memoryview(buffer).cast("B") for buffer in buffers]
+        if any(view.readonly for view in views):
+            raise TypeError("recvmsg_into() argument 1 must be an iterable of read-write buffers")
         data, *rest = Socket.recvmsg(self, sum(map(len, views)), ancillary, flags)
         return scatter(data, views), *rest
 
@@ -380,6 +425,6 @@ def install() -> None:
         SocketType=Socket,
         socketpair=_socketpair,
         dup=lambda descriptor: endpoints.lookup(descriptor).open(),
-        close=endpoints.close,
+        close=_close,
     )
     after_import("socket", _avoid_real_descriptors)

@@ -23,12 +23,23 @@ _numbers = itertools.count(1001)
 _idents: dict[scheduler.Task, int] = {}
 
 
+def _check_timeout(blocking: bool, timeout: float) -> None:
+    if not blocking:
+        raise ValueError("can't specify a timeout for a non-blocking call")
+    if timeout < 0:
+        raise ValueError("timeout value must be a non-negative number")
+    if timeout > _thread.TIMEOUT_MAX:
+        raise OverflowError("timeout value is too large")
+
+
 class Lock:
     def __init__(self) -> None:
         self._is_held = False
         self._waiters = 0
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout != -1:
+            _check_timeout(blocking, timeout)
         if blocking and (self._is_held or self._waiters):
             self._contend(None if timeout < 0 else timeout)
         was_free, self._is_held = not self._is_held, True
@@ -60,6 +71,9 @@ class Lock:
     def __reduce__(self) -> NoReturn:
         raise TypeError("cannot pickle '_thread.lock' object")
 
+    def __repr__(self) -> str:
+        return f"<{'locked' if self._is_held else 'unlocked'} _thread.lock object at 0x0>"
+
     def __hash__(self) -> int:
         return object.__hash__(self)  # this class is older than the replacement of that method
 
@@ -90,6 +104,7 @@ def _start(thread: Any) -> None:
     _register(thread, task)
     thread._started.set()
     scheduler.spawn(task)
+    scheduler.run_interrupts()
 
 
 def _bootstrap(task: scheduler.Task) -> None:
@@ -107,10 +122,9 @@ def _bootstrap(task: scheduler.Task) -> None:
 def _run(thread: Any) -> None:
     try:
         thread.run()
-    except SystemExit:
-        pass
     except BaseException as error:
-        reports.exception(error)
+        if not isinstance(error, SystemExit):
+            reports.exception(error)
         _threading.excepthook(_threading.ExceptHookArgs([*sys.exc_info(), thread]))
     finally:
         thread._dsim_is_alive = False
