@@ -10,6 +10,7 @@ import signal
 import socket
 import sys
 import unittest
+
 from test import support
 from test.support import socket_helper
 
