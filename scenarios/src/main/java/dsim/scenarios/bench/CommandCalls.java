@@ -31,15 +31,27 @@ final class CommandCalls implements Workload.Execution {
 
     /** The leader of a group crashes; all higher nodes answer the election. */
     private static final String ELECTION = """
-            stop: {at: 12s}
-            network: {latency: 5ms..20ms}
-            nodes: {p: {run: bully, count: NODES}}
-            faults: [{at: 3s, crash: leader}]
-            expect: [{eventually: leader-agreed, within: 8s, after: crash}]
-            measure: [election.messages, election.duration]
-            """;
+        stop: {at: 12s}
+        network: {latency: 5ms..20ms}
+        nodes: {p: {run: bully, count: NODES}}
+        faults: [{at: 3s, crash: leader}]
+        expect: [{eventually: leader-agreed, within: 8s, after: crash}]
+        measure: [election.messages, election.duration]
+        """;
+
+    private static final String SPINNING = """
+        import sys, threading, time
+        def linger():
+            until = time.time() + 0.8
+            while time.time() < until:
+                pass
+        for _ in range(int(sys.argv[1])):
+            threading.Thread(target=linger).start()
+            time.sleep(0.25)
+        """;
 
     private final ProcessBuilder command;
+    private final boolean mayFindFailure;
     private final long operations;
     private double collectionMillis;
 
@@ -52,6 +64,7 @@ final class CommandCalls implements Workload.Execution {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         this.command.environment().merge("DSIM_JAVA_OPTS", LOG_COLLECTIONS, (set, log) -> set + " " + log);
         this.operations = operations;
+        this.mayFindFailure = arguments.get(0).equals("hunt");
     }
 
     /** Runs {@code gossip-ten-thousand} for that size, and an election among all nodes for any other. */
@@ -69,10 +82,45 @@ final class CommandCalls implements Workload.Execution {
                 engine, ImmutableList.of("sweep", election(5), "--seeds", "1.." + runs, "--fresh"), runs);
     }
 
+    static CommandCalls pythonRun(Engine engine, int seconds) {
+        return new CommandCalls(
+                engine,
+                ImmutableList.of(
+                        "run", example(engine, "lab.yaml"), "--set", "stop.at=" + seconds + "s", "--set", "faults=[]"),
+                1);
+    }
+
+    static CommandCalls pythonHunt(Engine engine, int seeds) {
+        return new CommandCalls(
+                engine,
+                ImmutableList.of("hunt", example(engine, "chaos.yaml"), "--seeds", "1.." + seeds, "--no-shrink"),
+                seeds);
+    }
+
+    static CommandCalls pythonShrink(Engine engine, int seeds) {
+        return new CommandCalls(
+                engine, ImmutableList.of("hunt", example(engine, "chaos.yaml"), "--seeds", "30.." + (29 + seeds)), 1);
+    }
+
+    static CommandCalls pythonSpin(Engine engine, int threads) {
+        write(Path.of("spin.py"), SPINNING);
+        String scenario = "stop: {at: " + (threads / 4 + 1) + "s}\nnodes: {p: {python: spin.py " + threads + "}}";
+        return new CommandCalls(engine, ImmutableList.of("run", write(FILE, scenario)), 1);
+    }
+
+    /** A file of the example that this build creates. */
+    private static String example(Engine engine, String file) {
+        new CommandCalls(engine, ImmutableList.of("new", "python", "lab"), 1).advance();
+        return "lab/" + file;
+    }
+
     private static String election(int nodes) {
+        return write(FILE, ELECTION.replace("NODES", Integer.toString(nodes)));
+    }
+
+    private static String write(Path file, String text) {
         try {
-            return Files.writeString(FILE, ELECTION.replace("NODES", Integer.toString(nodes)))
-                    .toString();
+            return Files.writeString(file, text).toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -94,7 +142,7 @@ final class CommandCalls implements Workload.Execution {
     public long advance() {
         try {
             int code = command.start().waitFor();
-            if (code != 0) {
+            if (code != 0 && !(code == 1 && mayFindFailure)) {
                 throw new IllegalStateException("exit code " + code + " of " + String.join(" ", command.command()));
             }
             for (String line : Files.readAllLines(COLLECTIONS)) {

@@ -28,6 +28,18 @@ public enum Workload {
     /** 'sweep' of an election among five nodes with N seeds. */
     SWEEP("run", false, CommandCalls::sweep, 1_000),
 
+    /** 'run' of the Python example 'bully' for N seconds, without faults. */
+    PYTHON_RUN("run", false, CommandCalls::pythonRun, 1_000),
+
+    /** 'hunt' of that example with N seeds, without shrinking. */
+    PYTHON_HUNT("run", false, CommandCalls::pythonHunt, 200),
+
+    /** 'hunt' of that example with N seeds from 30 on, of which the third fails, with shrinking. */
+    PYTHON_SHRINK("hunt", false, CommandCalls::pythonShrink, 6),
+
+    /** 'run' of a Python program with N threads, each of which polls the clock for 0.8 s. */
+    PYTHON_SPIN("run", false, CommandCalls::pythonSpin, 20),
+
     /** N currencies, 50 quotes per datagram, a search after each; the baseline is JGraphT's Bellman-Ford. */
     ARBITRAGE("quote", false, ArbitrageStream::new, 5, 20, 150);
 
@@ -72,7 +84,7 @@ public enum Workload {
 
     /** The name on the command line. */
     public String word() {
-        return Ascii.toLowerCase(name());
+        return Ascii.toLowerCase(name()).replace('_', '-');
     }
 
     /** The unit of work that is counted. */
@@ -97,7 +109,12 @@ public enum Workload {
 
     /** Whether it consists of commands. Their baseline is another build of the program. */
     boolean isCommand() {
-        return this == RUN || this == SWEEP;
+        return this == RUN || this == SWEEP || needsPython();
+    }
+
+    /** Such a workload is measured only if it is named. */
+    public boolean needsPython() {
+        return name().startsWith("PYTHON");
     }
 
     Execution start(Engine engine, int size) {

@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "bench",
         description =
                 "Compares the kernel with a plain PriorityQueue of event objects (hold, phold, flood, timers, stream,"
-                        + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage with"
-                        + " JGraphT's Bellman-Ford.",
+                    + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage"
+                    + " with JGraphT's Bellman-Ford.",
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
 
@@ -44,7 +44,8 @@ final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WORKLOAD",
             arity = "0..*",
-            description = "hold, phold, flood, timers, stream, run, sweep, arbitrage, memory or seeds (default: all).")
+            description = "hold, phold, flood, timers, stream, run, sweep, arbitrage, memory or seeds (default: all"
+                    + " these); python-run, python-hunt, python-shrink or python-spin.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -72,7 +73,7 @@ final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--against",
             paramLabel = "JAR",
-            description = "The dsim.jar of another build, as the baseline of 'run' and 'sweep'.")
+            description = "The dsim.jar of another build, as the baseline of whole commands.")
     private Optional<Path> other = Optional.empty();
 
     @Option(names = "--json", description = "Prints one JSON object and nothing else.")
@@ -85,7 +86,7 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ImmutableList<String> known = knownWords();
-        ImmutableList<String> chosen = words.isEmpty() ? known : ImmutableList.copyOf(words);
+        ImmutableList<String> chosen = words.isEmpty() ? defaultWords() : ImmutableList.copyOf(words);
         chosen.stream().filter(word -> !known.contains(word)).findFirst().ifPresent(word -> {
             throw new UsageException("unknown workload '" + word + "'" + UsageMistake.meant(word, known));
         });
@@ -105,6 +106,12 @@ final class BenchCommand implements Callable<Integer> {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    private static ImmutableList<String> defaultWords() {
+        List<String> words = new ArrayList<>(knownWords());
+        Arrays.stream(Workload.values()).filter(Workload::needsPython).forEach(each -> words.remove(each.word()));
+        return ImmutableList.copyOf(words);
     }
 
     private static ImmutableList<String> knownWords() {
@@ -219,7 +226,7 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private static String row(String... cells) {
-        return String.format(Locale.ROOT, "%-9s %9s  %-11s %12s %6s %-16s %5s %6s", (Object[]) cells)
+        return String.format(Locale.ROOT, "%-13s %9s  %-11s %12s %6s %-16s %5s %6s", (Object[]) cells)
                 .stripTrailing();
     }
 

@@ -157,6 +157,10 @@ public final class Host {
         return Objects.requireNonNull(bindings.get(socket), "the socket is not bound");
     }
 
+    public int portOf(int socket) {
+        return binding(socket).local.port();
+    }
+
     public void listen(int socket) {
         binding(socket).isListening = true;
     }

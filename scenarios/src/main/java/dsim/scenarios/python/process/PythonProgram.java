@@ -148,6 +148,7 @@ final class PythonProgram implements Program {
             case "warning" -> run.warn(node, text(words, 0));
             case "read" -> run.onRead(Path.of(text(words, 0)));
             case "lost" -> sockets.reportLoss(words);
+            case "port" -> sockets.reportPort(words);
             case "locks" -> process.awaitEndAtClose();
             case "missing" ->
                 throw new ProgramException(node.name() + ": Python finds no module '"

@@ -77,13 +77,12 @@ final class SocketCalls {
             case "resolve" ->
                 process.send(host.resolve(ShimProcess.decode(words.get(0))).orElse(""));
             case "name" -> process.send(host.nameOf(words.get(0)).orElse(""));
-            case "bind" ->
-                process.send(bind(
-                        socket(words),
-                        Transport.Kind.valueOf(words.get(1)),
-                        address(words, 2),
-                        Host.Reuse.valueOf(words.get(4)),
-                        Host.Family.valueOf(words.get(5))));
+            case "bind" -> process.send(bind(words));
+            case "autobind" -> {
+                if (!Character.isDigit(bind(words).charAt(0))) {
+                    throw machine.limitReached(machine.self().host() + " has found no free port");
+                }
+            }
             case "listen" -> host.listen(socket(words));
             case "connect" -> host.connect(socket(words), address(words, 1));
             case "write" -> write(socket(words), counted(words.get(1)));
@@ -108,6 +107,11 @@ final class SocketCalls {
         process.send(untracedHost.hasLostSegment(socket(words)) ? "yes" : "");
     }
 
+    /** Answers which port a socket has got by {@code autobind}, likewise without a trace. */
+    void reportPort(List<String> words) {
+        process.send(untracedHost.portOf(socket(words)));
+    }
+
     private static int socket(List<String> words) {
         return Integer.parseInt(words.get(0));
     }
@@ -117,11 +121,18 @@ final class SocketCalls {
     }
 
     /** The port, or the name of the error. */
-    private String bind(int socket, Transport.Kind kind, Address local, Host.Reuse reuse, Host.Family family) {
+    private String bind(List<String> words) {
+        Address local = address(words, 2);
         if (!machine.host().mayBind(local.host())) {
             return "EADDRNOTAVAIL";
         }
-        OptionalInt port = machine.host().bind(socket, kind, local, reuse, family);
+        OptionalInt port = machine.host()
+                .bind(
+                        socket(words),
+                        Transport.Kind.valueOf(words.get(1)),
+                        local,
+                        Host.Reuse.valueOf(words.get(4)),
+                        Host.Family.valueOf(words.get(5)));
         return port.isPresent() ? String.valueOf(port.getAsInt()) : "EADDRINUSE";
     }
 

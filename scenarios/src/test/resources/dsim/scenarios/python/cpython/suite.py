@@ -30,7 +30,8 @@ def outcome(test):
 
 
 # Importing the tests tries these kinds of sockets, which the simulator refuses.
-for name in "PF_CAN PF_RDS AF_ALG AF_QIPCRTR AF_BLUETOOTH AF_TIPC IOCTL_VM_SOCKETS_GET_LOCAL_CID".split():
+for name in """PF_CAN PF_RDS AF_ALG AF_QIPCRTR AF_BLUETOOTH AF_TIPC IOCTL_VM_SOCKETS_GET_LOCAL_CID IPPROTO_SCTP
+        IPPROTO_UDPLITE""".split():
     vars(socket).pop(name, None)
 socket_helper._bind_nix_socket_error = OSError("no Unix sockets")
 support.use_resources = ["network"] if sys.argv[1] == "test_socketserver" else []  # it uses loopback only

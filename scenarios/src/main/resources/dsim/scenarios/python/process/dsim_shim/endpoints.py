@@ -119,7 +119,11 @@ class Endpoint:
             reuse = "ADDRESS" if self.has_option(_socket.SO_REUSEADDR) else "NONE"
         number = _last_number = _last_number + 1
         kind = "STREAM" if self.kind == SOCK_STREAM else "DATAGRAM"
-        reply = channel.ask("bind", number, kind, *address, reuse, self._versions())
+        if is_implicit and address == (names.ANY, 0):  # saves a round trip: few programs ask for this port
+            channel.send("autobind", number, kind, *address, reuse, self._versions())
+            reply = "0"
+        else:
+            reply = channel.ask("bind", number, kind, *address, reuse, self._versions())
         if reply == "EADDRNOTAVAIL":
             names.warn_unknown(address[0])
         if not reply.isdigit():
@@ -146,6 +150,8 @@ class Endpoint:
             channel.send("connect", self.number, *remote)
 
     def source(self) -> Address:
+        if self.number > 0 and not self.local[1]:
+            self.local = self.local[0], int(channel.ask("port", self.number))
         if self.remote and self.local[0] == names.ANY:
             return names.LOOPBACK if self.remote[0].startswith("127.") else names.own_ip, self.local[1]
         return self.local

@@ -8,6 +8,7 @@ does leaves those numbers as they are.
 from __future__ import annotations
 
 import builtins
+import gc
 import itertools
 import re
 import sys
@@ -64,6 +65,9 @@ class Numbering:
 _visible = Numbering(1)
 _others = Numbering(1)
 
+_older_functions: dict[int, tuple[int, FunctionType]] = {}
+"""By address, the functions that keep their hash, since the library may have them in a dictionary already."""
+
 _visible_classes: dict[str, weakref.WeakValueDictionary[int, type]] = {
     "__hash__": weakref.WeakValueDictionary(),
     "__repr__": weakref.WeakValueDictionary(),
@@ -80,8 +84,13 @@ def _hash(thing: object) -> int:
     return (_visible if _is_visible(thing, "__hash__") else _others).of(thing)
 
 
+def _hash_function(function: FunctionType) -> int:
+    older = _older_functions.get(address_of(function))
+    return older[0] if older else _others.of(function)
+
+
 def _hash_method(method: MethodType) -> int:
-    return hash((_others.of(method.__self__), method.__func__))
+    return hash((_others.of(method.__self__), _others.of(method.__func__)))
 
 
 def _repr(thing: object) -> str:
@@ -132,7 +141,8 @@ def _number_callables() -> None:
     get_slot.restype = native.ctypes.c_void_p
     slot = get_slot(native.ctypes.py_object(probe), _HASH_SLOT_ID)
     if words(probe)[_HASH_SLOT] == slot:  # else this build has another layout
-        replace_in_c_class(FunctionType, __hash__=lambda function: _others.of(function))
+        _older_functions.update({address_of(f): (hash(f), f) for f in gc.get_objects() if type(f) is FunctionType})
+        replace_in_c_class(FunctionType, __hash__=_hash_function)
         replace_in_c_class(MethodType, __hash__=_hash_method)
         words(FunctionType)[_HASH_SLOT] = words(MethodType)[_HASH_SLOT] = slot
 

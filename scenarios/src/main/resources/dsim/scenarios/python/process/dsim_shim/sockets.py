@@ -37,6 +37,7 @@ _ANCILLARY_OPTIONS = [
 ]
 """With them, `recvmsg` returns more than the data. The numbers are those of Linux."""
 
+_PROTOCOLS = (0, _socket.IPPROTO_TCP, _socket.IPPROTO_UDP, getattr(_socket, "IPPROTO_MPTCP", 0))
 _NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
 _KIND_FLAGS = _NONBLOCK | getattr(_socket, "SOCK_CLOEXEC", 0)
 
@@ -78,9 +79,13 @@ class Socket:
             kind = int(type) & ~_KIND_FLAGS
             if family not in (AF_INET, AF_INET6) or kind not in (SOCK_STREAM, SOCK_DGRAM):
                 reports.unsupported(f"socket({getattr(family, 'name', family)}, {getattr(type, 'name', type)})")
+            if proto not in _PROTOCOLS:
+                reports.unsupported(f"socket with protocol {proto}")
             if type & _NONBLOCK:
                 self._dsim_timeout = 0.0
-            fileno = Endpoint(int(family), kind).open()
+            endpoint = Endpoint(int(family), kind)
+            endpoint.is_nonblocking = self._dsim_timeout is not None
+            fileno = endpoint.open()
         elif _c_int(fileno) < 0:
             raise ValueError("negative file descriptor")
         elif fileno not in endpoints.descriptors:
@@ -100,7 +105,8 @@ class Socket:
 
     def __after_handshake(self) -> Endpoint:
         endpoint = self.__open()
-        if endpoint.is_connecting and not (endpoint.is_nonblocking and channel.ask("lost", endpoint.number)):
+        never_waits = endpoint.is_nonblocking and not self._dsim_timeout
+        if endpoint.is_connecting and not (never_waits and channel.ask("lost", endpoint.number)):
             scheduler.wait(lambda: not endpoint.is_connecting, HANDSHAKE_SECONDS)
         return endpoint
 
@@ -153,6 +159,7 @@ class Socket:
             raise error(errno.EOPNOTSUPP if endpoint.kind == SOCK_DGRAM else errno.EINVAL)
         if not endpoint.number:
             endpoint.bind(endpoint.local)
+        endpoint.source()  # accepted connections have its port
         endpoint.is_listening = True
         channel.send("listen", endpoint.number)
 
