@@ -1,5 +1,6 @@
 package dsim.algorithm;
 
+import dsim.check.Measurement;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -261,6 +262,11 @@ public final class Algorithm<C extends Record, M, T> {
         return parts.details.apply(event);
     }
 
+    /** See {@link Builder#answer}. */
+    public String answer(Function<String, Measurement> metricByName) {
+        return parts.answer.apply(metricByName);
+    }
+
     @Override
     public String toString() {
         return name();
@@ -290,6 +296,7 @@ public final class Algorithm<C extends Record, M, T> {
         private Function<C, Optional<String>> sameForAllSeeds = group -> Optional.empty();
         private Supplier<Function<TraceEvent, Optional<String>>> narrator = () -> event -> Optional.empty();
         private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
+        private Function<Function<String, Measurement>, String> answer = metric -> "";
         private final ImmutableList.Builder<String> assumptions = ImmutableList.builder();
         private final List<Revision> revisions = new ArrayList<>();
         private final ImmutableList.Builder<ActionDefinition<?, M>> actions = ImmutableList.builder();
@@ -489,6 +496,16 @@ public final class Algorithm<C extends Record, M, T> {
         /** As {@link #report}, for an observer that reads the aggregates of the metrics. */
         public Builder<C, M, T> reportOfAggregates(String word, Function<SharedAggregates, ReportObserver> observer) {
             reportObservers.put(word, (run, aggregates) -> observer.apply(aggregates));
+            return this;
+        }
+
+        /**
+         * States the result of a run in one sentence, with which its report ends.
+         *
+         * @param sentence makes the sentence, with its full stop, from the metrics of the run by their names; may be empty
+         */
+        public Builder<C, M, T> answer(Function<Function<String, Measurement>, String> sentence) {
+            answer = sentence;
             return this;
         }
 

@@ -1,5 +1,9 @@
 package dsim.algorithms.arbitrage;
 
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import dsim.document.Numbers;
+import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.RATIO;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
@@ -44,6 +48,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         RATIO,
                         "share of reported cycles that contain a planted quote",
                         PlantedTruth::precision))
+                .answer(Arbitrage::answer)
                 .metric(PLANTED.metric(
                         "arbitrage.recall",
                         RATIO,
@@ -83,5 +88,15 @@ public final class Arbitrage implements AlgorithmProvider {
                                 .observer(LiveDetector::new)
                                 .offline(QuoteFile::read))
                 .build());
+    }
+
+    private static String answer(Function<String, Measurement> metric) {
+        long found = (long) metric.apply("arbitrage.opportunities").value().orElse(0);
+        OptionalDouble recall = metric.apply("arbitrage.recall").value();
+        return "The detector finds " + (found == 0 ? "no profitable cycle" : Numbers.counted(found, "profitable cycle"))
+                + " in " + Numbers.counted((long) metric.apply("arbitrage.quotes").value().orElse(0), "valid quote")
+                + (recall.isPresent()
+                        ? ", among them " + Numbers.fixed(100 * recall.getAsDouble(), 0) + "\u00a0% of the planted ones."
+                        : ".");
     }
 }

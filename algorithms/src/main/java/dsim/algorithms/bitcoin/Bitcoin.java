@@ -1,5 +1,7 @@
 package dsim.algorithms.bitcoin;
 
+import java.util.function.Function;
+import dsim.document.Numbers;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
@@ -109,6 +111,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .metric(spread("blocks.relayed", "blocks accepted as new tip from another node", BlockSpread::relayed))
                 .metric(spread(
                         "hops", "longest path of a block, from the first node that accepted it", BlockSpread::hopsMax))
+                .answer(Bitcoin::answer)
                 .metric(spread(
                         "tampered.spread",
                         "nodes that ever had a tampered block as tip",
@@ -132,5 +135,12 @@ public final class Bitcoin implements AlgorithmProvider {
 
     private static MetricDefinition spread(String name, String doc, ToDoubleFunction<BlockSpread> number) {
         return SPREAD.metric(name, COUNT, doc, spread -> Measurement.of(1, number.applyAsDouble(spread)));
+    }
+
+    private static String answer(Function<String, Measurement> metric) {
+        long spread = (long) metric.apply("tampered.spread").value().orElse(0);
+        long tips = (long) metric.apply("best-blocks").value().orElse(0);
+        return (spread == 0 ? "No node accepts a tampered block" : "A tampered block is accepted by " + Numbers.counted(spread, "node"))
+                + ". At the end, " + (tips == 1 ? "all nodes have the same best block." : "the nodes have " + tips + " different best blocks.");
     }
 }

@@ -1,5 +1,8 @@
 package dsim.algorithms.chord;
 
+import java.util.function.Function;
+import dsim.document.Numbers;
+import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.RATIO;
 
@@ -144,6 +147,7 @@ public final class Chord implements AlgorithmProvider {
                         run -> new StableBase(run.config().successors()))
                 .check("lookups-right", "every lookup found the owner", run -> new LookupStatistics())
                 .history(Linearizable.Model.MAP)
+                .answer(Chord::answer)
                 .metric(LOOKUPS.metric(
                         "chord.path-length",
                         COUNT,
@@ -179,5 +183,15 @@ public final class Chord implements AlgorithmProvider {
                                 .observer(request -> new LiveMember(request.config())))
                 .revision(3, "a newcomer of a course's dialect does not wait for its own update")
                 .build();
+    }
+
+    private static String answer(Function<String, Measurement> metric) {
+        Measurement hops = metric.apply("chord.path-length");
+        double failures = metric.apply("chord.failures").value().orElse(0);
+        return hops.value().isEmpty()
+                ? ""
+                : "A lookup takes " + Numbers.significant(hops.value().getAsDouble(), 3) + " hops on average, and "
+                        + (failures == 0 ? "every one finds" : Numbers.significant(100 * failures, 2) + "\u00a0% of them miss")
+                        + " the owner of the key.";
     }
 }

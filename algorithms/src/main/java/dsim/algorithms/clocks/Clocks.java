@@ -1,5 +1,9 @@
 package dsim.algorithms.clocks;
 
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import dsim.document.Numbers;
+import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.MILLISECONDS;
 
 import com.google.common.collect.ImmutableList;
@@ -133,6 +137,7 @@ public final class Clocks implements AlgorithmProvider {
                         MILLISECONDS,
                         "true offset of each clock at the end; the value is the largest, without its sign",
                         TrueClocks::offsets))
+                .answer(Clocks::answer)
                 .metric(CLOCKS.metric(
                         "clock.skew",
                         MILLISECONDS,
@@ -161,5 +166,15 @@ public final class Clocks implements AlgorithmProvider {
                         MILLISECONDS,
                         "mean absolute error of the estimates that clocks were corrected by",
                         EstimateErrors::errors));
+    }
+
+    private static String answer(Function<String, Measurement> metric) {
+        OptionalDouble skew = metric.apply("clock.skew").value();
+        return skew.isEmpty()
+                ? ""
+                : "After their first corrections, the clocks differ by at most "
+                        + Numbers.significant(skew.getAsDouble(), 4) + "\u00a0ms. At the end, they are up to "
+                        + Numbers.significant(metric.apply("clock.offset").value().orElse(0), 4)
+                        + "\u00a0ms off the true time.";
     }
 }

@@ -1,5 +1,10 @@
 package dsim.algorithms.election;
 
+import java.util.stream.Collectors;
+import java.util.Collections;
+import java.util.List;
+import dsim.document.Numbers;
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -15,6 +20,8 @@ import java.util.Optional;
 
 /** A table of the elections of a run, as {@link ElectionHistory} separates them. */
 final class ElectionTable implements ReportObserver {
+    private static final int LISTED_MAX = 6;
+
     private final ElectionHistory history;
     private final ImmutableSet<String> kinds;
 
@@ -37,7 +44,7 @@ final class ElectionTable implements ReportObserver {
     public ImmutableList<Section> sections() {
         ImmutableList<ImmutableList<Value>> rows =
                 history.elections().stream().map(this::row).collect(ImmutableList.toImmutableList());
-        return ImmutableList.of(new Table(
+        return ImmutableList.of(Answer.of(cost()), new Table(
                 "elections",
                 rows.isEmpty() ? "" : "Elections",
                 ImmutableList.of(
@@ -50,6 +57,23 @@ final class ElectionTable implements ReportObserver {
                         Column.words("messages", "messages")),
                 1,
                 rows));
+    }
+
+    private String cost() {
+        List<Integer> costs = history.elections().stream()
+                .map(election -> election.messages.size())
+                .toList();
+        if (costs.isEmpty()) {
+            return "";
+        }
+        String sum = Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
+        if (costs.size() == 1) {
+            return "One election costs " + sum + ".";
+        }
+        String each = costs.size() > LISTED_MAX
+                ? "from " + Numbers.grouped(Collections.min(costs)) + " to " + Numbers.grouped(Collections.max(costs)) + " each"
+                : costs.stream().map(Numbers::grouped).collect(Collectors.joining(" + "));
+        return Numbers.grouped(costs.size()) + " elections cost " + sum + " (" + each + ").";
     }
 
     private ImmutableList<Value> row(ObservedElection election) {

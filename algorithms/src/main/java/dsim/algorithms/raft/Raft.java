@@ -1,5 +1,8 @@
 package dsim.algorithms.raft;
 
+import java.util.function.Function;
+import dsim.document.Numbers;
+import dsim.check.Measurement;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
@@ -66,6 +69,7 @@ public final class Raft implements AlgorithmProvider {
                 .requests(RaftRequests::new)
                 .history(Linearizable.Model.MAP)
                 .role("leader", "the leader of the highest term", LEADER)
+                .answer(Raft::answer)
                 .metric(LEADER.metric(
                         "raft.leaderless",
                         MetricDefinition.Unit.SECONDS,
@@ -106,5 +110,10 @@ public final class Raft implements AlgorithmProvider {
                                 Committed.class,
                                 (node, entry) -> node + " commits entry " + entry.index() + ": " + entry.command()))
                 .build());
+    }
+
+    private static String answer(Function<String, Measurement> metric) {
+        return "There is no leader for "
+                + Numbers.grouped(metric.apply("raft.leaderless").value().orElse(0), 3) + "\u00a0s in all.";
     }
 }

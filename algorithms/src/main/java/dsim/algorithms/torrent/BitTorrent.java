@@ -1,5 +1,7 @@
 package dsim.algorithms.torrent;
 
+import dsim.document.Numbers;
+import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
@@ -138,6 +140,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         nodes + "-within-bandwidth",
                         "none of the " + nodes + " has the file earlier than the bandwidths allow",
                         run -> new LowerBound(distribution.apply(run)))
+                .answer(BitTorrent::answer)
                 .metric(DOWNLOADS.metric(
                         "distribution.time",
                         SECONDS,
@@ -156,5 +159,18 @@ public final class BitTorrent implements AlgorithmProvider {
                 .metric(DOWNLOADS.metric(
                         "downloads.completed", COUNT, "nodes that have received the file", Downloads::completed))
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
+    }
+
+    private static String answer(Function<String, Measurement> metric) {
+        Measurement time = metric.apply("download.time");
+        if (time.value().isEmpty()) {
+            return "";
+        }
+        double slowdown = metric.apply("download.slowdown").value().orElse(Double.NaN);
+        return "The file reaches " + Numbers.counted((long) metric.apply("downloads.completed").value().orElse(0), "node")
+                + ". A download takes " + Numbers.grouped(time.value().getAsDouble(), 1) + "\u00a0s on average"
+                + (Double.isNaN(slowdown)
+                        ? "."
+                        : "; nodes that upload nothing need " + Numbers.fixed(slowdown, 1) + " times as long as the others.");
     }
 }

@@ -19,6 +19,7 @@ final class BarText {
 
     private static final int ROWS = 12;
     private static final int BAR_MAX = 30;
+    private static final int NUMBER_WIDTH = 12;
 
     /** Bins double in width if the range is this many times the mean distance from the smallest value. */
     private static final int LONG_TAIL = 6;
@@ -27,8 +28,8 @@ final class BarText {
 
     private BarText() {}
 
-    /** The lines; none for other values. */
-    static ImmutableList<String> of(Value value) {
+    /** The lines, with bars that are short enough for a width; none for other values. */
+    static ImmutableList<String> of(Value value, int width) {
         if (!(value instanceof Value.Total total)
                 || total.parts().isEmpty()
                 || !total.parts().keySet().stream().allMatch(name -> Doubles.tryParse(name) != null)) {
@@ -40,7 +41,7 @@ final class BarText {
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         total.value()
                 .ifPresent(number -> lines.add(ValueText.withUnit(number) + (isHistogram ? "; counts by value:" : "")));
-        return lines.addAll(bars(isHistogram ? bins(total) : points(total))).build();
+        return lines.addAll(bars(isHistogram ? bins(total) : points(total), width)).build();
     }
 
     private static List<Row> bins(Value.Total total) {
@@ -80,15 +81,16 @@ final class BarText {
         return rows;
     }
 
-    private static List<String> bars(List<Row> rows) {
+    private static List<String> bars(List<Row> rows, int width) {
         int labelWidth =
                 rows.stream().mapToInt(row -> row.label().length()).max().orElse(0);
         double highest =
                 rows.stream().mapToDouble(row -> row.number().value()).max().orElse(0);
+        int longest = Math.max(1, Math.min(BAR_MAX, width - labelWidth - NUMBER_WIDTH));
         List<String> lines = new ArrayList<>();
         for (Row row : rows) {
             double number = row.number().value();
-            String bar = "█".repeat(number > 0 ? (int) Math.round(BAR_MAX * number / highest) : 0);
+            String bar = "█".repeat(number > 0 ? (int) Math.round(longest * number / highest) : 0);
             lines.add(
                     Strings.padStart(row.label(), labelWidth, ' ') + " │" + bar + " " + ValueText.shown(row.number()));
         }

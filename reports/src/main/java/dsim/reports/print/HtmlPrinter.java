@@ -152,7 +152,7 @@ public final class HtmlPrinter {
     }
 
     private void section(Section section) {
-        if (section instanceof Chart chart) {
+        if (section instanceof Chart chart && !chart.title().isEmpty()) {
             figure(Drawing.svg(chart, "figure-" + ++drawings), chart.caption());
         } else if (section instanceof Timeline timeline) {
             figure(Drawing.svg(timeline, "figure-" + ++drawings), timeline.caption());
@@ -211,7 +211,7 @@ public final class HtmlPrinter {
             html.append("<dl>\n");
             for (Facts.Fact fact : shown) {
                 html.append("<dt>").append(escaped(fact.label())).append("</dt><dd>");
-                List<String> bars = BarText.of(fact.value());
+                List<String> bars = BarText.of(fact.value(), PlainText.WIDTH);
                 if (bars.isEmpty()) {
                     html.append(code(fact.value(), ValueText.withUnit(fact.value())));
                 } else {

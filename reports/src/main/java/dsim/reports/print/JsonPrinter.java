@@ -1,5 +1,6 @@
 package dsim.reports.print;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -51,6 +52,10 @@ public final class JsonPrinter {
             object.put("summary", document.summary());
         }
         document.sections().forEach(section -> put(object, section));
+        ImmutableList<String> answer = Answer.in(document.sections()).sentences();
+        if (!answer.isEmpty()) {
+            object.putIfAbsent("answer", answer);
+        }
         document.data().ifPresent(data -> put(object, data));
         if (!document.next().isEmpty()) {
             object.put("next", document.next().stream().map(Object::toString).toList());

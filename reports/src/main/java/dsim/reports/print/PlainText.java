@@ -1,22 +1,41 @@
 package dsim.reports.print;
 
+import java.util.Arrays;
 import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lines for a terminal, at most {@value #WIDTH} characters wide. Control characters in them are escaped. */
+/** Lines of a limited width for a terminal. Control characters in them are escaped. */
 public final class PlainText {
 
-    /** The maximum width of a line, unless a single word is longer. */
+    /** The width of lines in files and pipes. Only a single word may be longer. */
     public static final int WIDTH = 100;
 
     private static final int LABEL = 12;
 
+    /** The least width of a wrapped column beside others. */
+    private static final int BESIDE_MIN = 25;
+
+    private static final int BELOW_INDENT = 4;
+
     private final StringBuilder text = new StringBuilder();
 
-    /** Creates an empty text. */
-    public PlainText() {}
+    private final int lineWidth;
+
+    /** Creates an empty text of the usual width. */
+    public PlainText() {
+        this(WIDTH);
+    }
+
+    /** Creates an empty text whose lines have at most so many characters. */
+    public PlainText(int width) {
+        this.lineWidth = width;
+    }
+
+    int width() {
+        return lineWidth;
+    }
 
     /** Adds a line without wrapping it. */
     public PlainText line(String line) {
@@ -26,7 +45,7 @@ public final class PlainText {
 
     /** Adds an indented line, wrapped if it is too long. */
     public PlainText quote(String line) {
-        folded("    " + line, 8).forEach(this::line);
+        folded("    " + line, 8, lineWidth).forEach(this::line);
         return this;
     }
 
@@ -39,7 +58,7 @@ public final class PlainText {
 
     /** Adds a wrapped paragraph with a label. Does nothing if the paragraph is blank. */
     public PlainText paragraph(String label, String paragraph) {
-        return paragraph.isBlank() ? this : rows(label, wrapped(paragraph, WIDTH - LABEL));
+        return paragraph.isBlank() ? this : rows(label, wrapped(paragraph, lineWidth - LABEL));
     }
 
     /** Adds lines without wrapping them. The first has a label. */
@@ -67,7 +86,7 @@ public final class PlainText {
 
     /** Adds rows of cells with a label, aligned by {@link #columns}. */
     public PlainText table(String label, List<ImmutableList<String>> rows) {
-        return rows(label, columns(rows, WIDTH - LABEL));
+        return rows(label, columns(rows, lineWidth - LABEL));
     }
 
     /**
@@ -76,10 +95,15 @@ public final class PlainText {
      * @param indent the indentation of all lines but the first
      */
     public static ImmutableList<String> folded(String line, int indent) {
+        return folded(line, indent, WIDTH);
+    }
+
+    /** As {@link #folded(String, int)}, at any width that is greater than the indentation. */
+    public static ImmutableList<String> folded(String line, int indent, int width) {
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         String rest = escaped(line);
-        while (size(rest) > WIDTH) {
-            int end = rest.offsetByCodePoints(0, WIDTH);
+        while (size(rest) > width) {
+            int end = rest.offsetByCodePoints(0, width);
             int space = rest.lastIndexOf(' ', end);
             int cut = space > indent ? space : end;
             lines.add(rest.substring(0, cut).stripTrailing());
@@ -88,7 +112,7 @@ public final class PlainText {
         return lines.add(rest).build();
     }
 
-    /** Aligns cells. Each column is as wide as its widest cell; the last one is wrapped to the remaining width. */
+    /** Aligns cells. Each column is as wide as its widest cell; the last one is wrapped, beside the others or below them. */
     public static ImmutableList<String> columns(List<ImmutableList<String>> rows, int width) {
         if (rows.isEmpty()) {
             return ImmutableList.of();
@@ -100,6 +124,7 @@ public final class PlainText {
                 widths[column] = Math.max(widths[column], size(row.get(column)) + 2);
             }
         }
+        boolean isLastBelow = width - Arrays.stream(widths).sum() < BESIDE_MIN;
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         for (ImmutableList<String> row : rows) {
             StringBuilder line = new StringBuilder();
@@ -109,7 +134,12 @@ public final class PlainText {
                 line.append(row.get(column));
                 line.append(" ".repeat(margin - size(line)));
             }
-            for (String part : wrapped(row.get(last), Math.max(width - margin, WIDTH / 4))) {
+            if (isLastBelow) {
+                lines.add(line.toString().stripTrailing());
+                margin = BELOW_INDENT;
+                line = new StringBuilder(" ".repeat(margin));
+            }
+            for (String part : wrapped(row.get(last), width - margin)) {
                 lines.add(line.append(part).toString().stripTrailing());
                 line.setLength(0);
                 line.append(" ".repeat(margin));

@@ -15,26 +15,28 @@ import java.util.stream.IntStream;
  */
 final class TableText {
 
-    /** The maximum number of rows. The middle of longer tables is omitted. */
-    private static final int ROWS_MAX = 60;
-
     private static final int WORDS_MIN = 12;
     private static final String INDENT = "  ";
     private static final String BELOW = "          ";
-    private static final int WIDTH = PlainText.WIDTH - INDENT.length();
 
     private final Table table;
     private final PlainText text;
     private final int[] widths;
 
-    private TableText(Table table, PlainText text) {
+    private final int room;
+    private final int rowsMax;
+
+    private TableText(Table table, PlainText text, int rowsMax) {
+        this.room = text.width() - INDENT.length();
+        this.rowsMax = rowsMax;
         this.table = table;
         this.text = text;
         this.widths = widths();
     }
 
-    static void print(Table table, PlainText text) {
-        new TableText(shown(table), text).print();
+    /** Prints a table, without its middle if it has too many rows. */
+    static void print(Table table, PlainText text, int rowsMax) {
+        new TableText(shown(table), text, rowsMax).print();
     }
 
     /** The table without columns that are for export only. */
@@ -71,7 +73,7 @@ final class TableText {
                             .toList(),
                     block);
             int rows = table.rows().size();
-            int omitted = Math.max(0, rows - ROWS_MAX);
+            int omitted = Math.max(0, rows - rowsMax);
             int middle = (rows - omitted) / 2;
             table.rows().subList(0, middle).forEach(row -> row(row, block));
             if (omitted > 0) {
@@ -95,7 +97,7 @@ final class TableText {
         }
         for (int i = from; i < widths.length; i++) {
             width += INDENT.length() + widths[i];
-            if (i > from && width > WIDTH) {
+            if (i > from && width > room) {
                 break;
             }
             block.add(i);
@@ -116,7 +118,7 @@ final class TableText {
                 sum += INDENT.length() + needed[i];
             }
         }
-        while (sum > WIDTH) {
+        while (sum > room) {
             int widest = -1;
             for (int i = 0; i < needed.length; i++) {
                 boolean mayShrink = table.columns().get(i).layout() == Layout.LEFT && needed[i] > WORDS_MIN;
@@ -160,13 +162,13 @@ final class TableText {
         for (int column : block) {
             if (isBelow(column)) {
                 String cell = ValueText.shown(cells.get(column));
-                boolean isWide = PlainText.size(line) + INDENT.length() + PlainText.size(cell) > PlainText.WIDTH;
+                boolean isWide = PlainText.size(line) + INDENT.length() + PlainText.size(cell) > text.width();
                 if (!isWide && below.isEmpty()) {
                     line.append(INDENT).append(cell);
                 } else if (cells.get(column) instanceof Command) {
                     below.add(cell);
                 } else {
-                    below.addAll(PlainText.wrapped(cell, PlainText.WIDTH - BELOW.length()));
+                    below.addAll(PlainText.wrapped(cell, text.width() - BELOW.length()));
                 }
             }
         }

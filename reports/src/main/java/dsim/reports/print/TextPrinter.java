@@ -1,6 +1,7 @@
 package dsim.reports.print;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -14,86 +15,138 @@ import dsim.document.Value;
 import java.util.List;
 
 /**
- * Prints a document for a terminal, at most {@value PlainText#WIDTH} characters wide. Commands are never wrapped. The verdict
- * and the commands come last, where they are visible without scrolling. Charts are omitted.
+ * Prints a document as text. Commands are never wrapped. The answer, the verdict and the commands come last, where they are visible
+ * without scrolling. Charts are omitted.
  */
 public final class TextPrinter {
 
     private static final String INDENT = "  ";
     private static final int LABEL_MIN = 12;
     private static final int LABEL_MAX = 34;
+    private static final int ROWS_MAX = 60;
+    private static final int BRIEF_ROWS_MAX = 12;
 
-    private TextPrinter() {}
+    private final TextStyle style;
+    private final boolean isBrief;
+    private final PlainText text;
 
-    /** The document as text, terminated by a line end. */
+    private TextPrinter(TextStyle style, boolean isBrief) {
+        this.style = style;
+        this.isBrief = isBrief;
+        this.text = new PlainText(style.width());
+    }
+
+    /** The whole document as text, terminated by a line end. */
     public static String print(Document document) {
-        PlainText text = new PlainText();
-        PlainText.folded(document.title(), 2 * INDENT.length()).forEach(text::line);
-        document.sections().forEach(section -> print(section, text));
-        text.gap();
+        return print(document, TextStyle.FILE);
+    }
+
+    /** The document as text in a style, terminated by a line end. */
+    public static String print(Document document, TextStyle style) {
+        boolean hasAnswer = document.sections().stream().anyMatch(Answer.class::isInstance);
+        return new TextPrinter(style, style.isBrief() && hasAnswer).document(document);
+    }
+
+    private String document(Document document) {
+        Answer answer = Answer.in(document.sections());
+        PlainText.folded(document.title(), 2 * INDENT.length(), style.width()).forEach(text::line);
+        if (isBrief) {
+            answer.evidence().forEach(this::section);
+            document.sections().stream()
+                    .filter(section -> section.key().equals("warnings"))
+                    .forEach(this::section);
+        } else {
+            document.sections().forEach(this::section);
+        }
+        section(new Paragraphs("", "", answer.sentences()));
+        return text.gap() + ending(document);
+    }
+
+    /** The verdict and the commands. */
+    private String ending(Document document) {
         String verdict =
                 document.status() == Status.NONE ? "" : document.status().name();
-        int width = Math.max(LABEL_MIN, verdict.length() + 2 * INDENT.length());
-        if (!verdict.isEmpty() || !document.summary().isEmpty()) {
-            text.rows(verdict, width, PlainText.wrapped(document.summary(), PlainText.WIDTH - width));
+        int margin = Math.max(LABEL_MIN, verdict.length() + 2 * INDENT.length());
+        PlainText ending = new PlainText(style.width());
+        // Without a verdict, the answer has said what the summary says.
+        if (!verdict.isEmpty() || !isBrief && !document.summary().isEmpty()) {
+            ending.rows(verdict, margin, PlainText.wrapped(document.summary(), style.width() - margin));
         }
-        return text.rows(
-                        "next",
-                        width,
-                        document.next().stream().map(Command::toString).toList())
-                .toString();
+        ending.rows(
+                "next", margin, document.next().stream().map(Command::toString).toList());
+        if (isBrief) {
+            ending.rows("more", margin, List.of("--details, --html FILE"));
+        }
+        return style.hasColour() && !verdict.isEmpty()
+                ? ending.toString().replaceFirst(verdict, coloured(document.status()))
+                : ending.toString();
     }
 
-    private static void print(Section section, PlainText text) {
+    private static String coloured(Status status) {
+        int colour =
+                switch (status) {
+                    case PASS -> 32;
+                    case FAIL, DIVERGED, UNREACHABLE -> 31;
+                    case VACUOUS, INCONCLUSIVE, NONE -> 33;
+                };
+        return "\u001b[1;" + colour + "m" + status.name() + "\u001b[0m";
+    }
+
+    private void section(Section section) {
         if (section instanceof Facts facts) {
-            ImmutableList<Fact> shown = facts.facts().stream()
-                    .filter(fact -> !fact.label().isEmpty())
-                    .collect(ImmutableList.toImmutableList());
-            if (!shown.isEmpty()) {
-                title(section, text);
-                facts(shown, text);
-            }
+            facts(facts);
         } else if (section instanceof Paragraphs paragraphs
                 && !paragraphs.paragraphs().isEmpty()) {
-            title(section, text);
+            title(section);
             for (String paragraph : paragraphs.paragraphs()) {
-                PlainText.wrapped(paragraph, PlainText.WIDTH - INDENT.length())
-                        .forEach(line -> text.line(INDENT + line));
+                PlainText.wrapped(paragraph, style.width() - INDENT.length()).forEach(line -> text.line(INDENT + line));
             }
         } else if (section instanceof Listing listing
-                && !listing.title().isEmpty()
+                && isShown(section)
                 && !listing.lines().isEmpty()) {
-            title(section, text);
+            title(section);
             for (String line : listing.lines()) {
-                PlainText.folded(INDENT + line, 3 * INDENT.length()).forEach(text::line);
+                PlainText.folded(INDENT + line, 3 * INDENT.length(), style.width())
+                        .forEach(text::line);
             }
         } else if (section instanceof Table table
-                && !table.title().isEmpty()
+                && isShown(section)
                 && !table.rows().isEmpty()) {
-            title(section, text);
-            TableText.print(table, text);
+            title(section);
+            TableText.print(table, text, isBrief ? BRIEF_ROWS_MAX : ROWS_MAX);
         }
     }
 
-    private static void title(Section section, PlainText text) {
+    /** Evidence needs no title. */
+    private boolean isShown(Section section) {
+        return isBrief || !section.title().isEmpty();
+    }
+
+    private void title(Section section) {
         text.gap();
         if (!section.title().isEmpty()) {
-            PlainText.wrapped(section.title(), PlainText.WIDTH).forEach(text::line);
+            PlainText.wrapped(section.title(), style.width()).forEach(text::line);
         }
     }
 
-    private static void facts(ImmutableList<Fact> facts, PlainText text) {
-        int widest = facts.stream()
+    private void facts(Facts facts) {
+        ImmutableList<Fact> shown =
+                facts.facts().stream().filter(fact -> !fact.label().isEmpty()).collect(ImmutableList.toImmutableList());
+        if (shown.isEmpty()) {
+            return;
+        }
+        title(facts);
+        int widest = shown.stream()
                 .mapToInt(fact -> PlainText.size(fact.label()) + 2 * INDENT.length())
                 .reduce(LABEL_MIN, Math::max);
-        int width = Math.min(widest, LABEL_MAX);
-        for (Fact fact : facts) {
-            text.rows(fact.label(), width, lines(fact.value(), PlainText.WIDTH - width));
+        int margin = Math.min(widest, LABEL_MAX * style.width() / PlainText.WIDTH);
+        for (Fact fact : shown) {
+            text.rows(fact.label(), margin, lines(fact.value(), style.width() - margin));
         }
     }
 
     private static List<String> lines(Value value, int width) {
-        List<String> bars = BarText.of(value);
+        List<String> bars = BarText.of(value, width);
         if (!bars.isEmpty()) {
             return bars;
         }

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
@@ -175,8 +176,19 @@ final class DiffCommand implements Callable<Integer> {
             sections.add(events("eventsOfA", a, inA, at), events("eventsOfB", b, inB, at));
             sections.add(diagram(a, inA, at), diagram(b, inB, at));
         }
+        ImmutableList<Section> all = sections.build();
+        Stream<Section> evidence = Stream.concat(Stream.of(all.get(0)), all.stream().filter(Listing.class::isInstance));
+        sections.add(Answer.of(isSame ? "" : differences(a, b)).showing(evidence.toArray(Section[]::new)));
         return Document.of(
                 a.title() + "; " + b.title(), isSame ? Status.PASS : Status.DIVERGED, summary, sections.build());
+    }
+
+    private static String differences(Side a, Side b) {
+        Object verdict = a.results().get(Results.Key.of(Results.VERDICT));
+        return (verdict.equals(b.results().get(Results.Key.of(Results.VERDICT)))
+                        ? "Both runs have the same verdict"
+                        : "The runs have different verdicts")
+                + ", and they differ in " + Numbers.counted(metrics(a, b).rows().size(), "value") + " of their metrics.";
     }
 
     private static String words(TraceEvent event) {

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import com.google.common.collect.Lists;
+import java.util.regex.Pattern;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -45,7 +47,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PlainText page = new PlainText();
+        PlainText page = new PlainText(console.screen().width());
         if (console.algorithms().scenarios().has(name)) {
             explainScenario(page);
         }
@@ -56,6 +58,13 @@ final class ExplainCommand implements Callable<Integer> {
                 }
             }
         }
+        String term = Glossary.TERMS.get(name.toLowerCase(Locale.ROOT));
+        if (term != null) {
+            page.line(name + " is a word of the reports.").paragraph("meaning", term);
+        }
+        if (page.isEmpty()) {
+            explainValue(page);
+        }
         if (page.isEmpty()) {
             throw new UsageException("unknown name '" + name + "'. " + AlgorithmRegistry.hint(name, known()));
         }
@@ -63,9 +72,19 @@ final class ExplainCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** Explains a value of parameters, such as {@code top-half}, by the parameters that list it. */
+    private void explainValue(PlainText page) {
+        vocabulary.get().words(Sort.PARAMETER).stream()
+                .filter(word -> word.doc().contains("'" + name + "'"))
+                .limit(3)
+                .forEach(word -> page.line(name + " is a value of the parameter " + word.name() + " of "
+                                + String.join(", ", word.algorithms()) + ".")
+                        .paragraph("meaning", word.doc()));
+    }
+
     private ImmutableSet<String> known() {
         return Stream.concat(
-                        console.algorithms().scenarios().names().stream(),
+                        Stream.concat(console.algorithms().scenarios().names().stream(), Glossary.TERMS.keySet().stream()),
                         Arrays.stream(Sort.values())
                                 .flatMap(sort -> vocabulary.get().words(sort).stream())
                                 .map(Word::name))
@@ -80,17 +99,20 @@ final class ExplainCommand implements Callable<Integer> {
         page.paragraph("question", scenario.question());
         page.paragraph("expected", scenario.expected());
         page.gap();
-        new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8)
-                .lines()
-                .forEach(line -> page.line("    " + line));
-        page.gap();
-        page.rows("next", ImmutableList.of(console.call().with("run", name).toString()));
+        if (!console.screen().isBrief()) {
+            new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> page.line("    " + line));
+        }
+        page.gap().rows("next", ImmutableList.of(console.call().with("run", name).toString()));
+        page.paragraph("more", console.screen().isBrief() ? "--details prints the scenario's file" : "");
     }
 
     private void explain(PlainText page, Word word) {
         String sort = word.sort().name().toLowerCase(Locale.ROOT);
         String of = word.algorithms().isEmpty() ? "" : " of " + String.join(", ", word.algorithms());
-        page.line(word.name() + " is " + (sort.startsWith("a") ? "an " : "a ") + sort + of + ".");
+        PlainText.wrapped(word.name() + " is " + (sort.startsWith("a") ? "an " : "a ") + sort + of + ".", console.screen().width())
+                .forEach(page::line);
         page.paragraph("meaning", word.doc());
         page.paragraph("example", word.example());
         if (word.sort() == Sort.ALGORITHM) {
@@ -103,6 +125,10 @@ final class ExplainCommand implements Callable<Integer> {
                     .filter(algorithm -> algorithm.name().equals(name))
                     .forEach(algorithm -> {
                         page.paragraph("message", String.join(", ", algorithm.messageTypes()));
+                        if (console.screen().isBrief()) {
+                            page.paragraph("more", "--details describes each name and lists the assumptions");
+                            return;
+                        }
                         String label = "assumes";
                         for (String assumption : algorithm.assumptions()) {
                             page.paragraph(label, assumption);
@@ -113,6 +139,10 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void explainOwn(PlainText page, String label, Sort sort) {
+        if (console.screen().isBrief()) {
+            page.paragraph(label, String.join(", ", Lists.transform(vocabulary.get().words(sort, name), Word::name)));
+            return;
+        }
         page.table(
                 label,
                 vocabulary.get().words(sort, name).stream()

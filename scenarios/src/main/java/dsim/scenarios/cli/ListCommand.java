@@ -1,5 +1,11 @@
 package dsim.scenarios.cli;
 
+import java.util.stream.Collectors;
+import java.util.Collection;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Lists;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.JsonPrinter;
@@ -28,6 +34,11 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class ListCommand implements Callable<Integer> {
 
+    private static final int LINES_MAX = 22;
+
+    /** The room for the name of a scenario, and for the ragged ends of the lines beside it. */
+    private static final int NAME_WIDTH = 38;
+
     private static final String SCENARIOS = "scenarios";
     private static final String PARAMETERS = "parameters";
 
@@ -50,7 +61,7 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             arity = "0..1",
             defaultValue = SCENARIOS,
-            description = "scenarios (default), algorithms, faults, checks, metrics or parameters.")
+            description = "scenarios (default), a group of them such as bully, algorithms, faults, checks, metrics or parameters.")
     private String what = SCENARIOS;
 
     @Parameters(index = "1", paramLabel = "ALGORITHM", arity = "0..1", description = "Algorithm, for parameters.")
@@ -66,20 +77,29 @@ final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Sort sort = SORTS.get(what);
-        if (sort == null && !what.equals(SCENARIOS)) {
+        if (sort == null && algorithm.isEmpty() && groups().containsKey(what)) {
+            printScenarios(groups().get(what));
+        } else if (sort == null && !what.equals(SCENARIOS)) {
             throw new UsageException("unknown list '" + what + "'"
                     + UsageMistake.meant(
                             what,
                             ImmutableList.<String>builder()
                                     .add(SCENARIOS)
                                     .addAll(SORTS.keySet())
+                                    .addAll(groups().keySet())
                                     .build()));
         } else if (algorithm.isPresent() && sort != Sort.PARAMETER) {
             throw new UsageException("'" + algorithm.get() + "' is an unexpected argument");
+        } else if (sort == null && isBrief()) {
+            printGroups();
         } else if (sort == null) {
-            printScenarios();
+            printScenarios(console.algorithms().scenarios().names());
         } else {
             ImmutableList<Word> words = sort == Sort.PARAMETER ? parameters() : index().words(sort);
+            if (isBrief() && PlainText.columns(Lists.transform(words, ListCommand::row), console.screen().width()).size() > LINES_MAX) {
+                printNames(words);
+                return ExitCode.OK;
+            }
             print(
                     words.stream().map(ListCommand::row).toList(),
                     words.stream().map(ListCommand::object).toList());
@@ -93,20 +113,67 @@ final class ListCommand implements Callable<Integer> {
 
     private void print(List<ImmutableList<String>> rows, List<ImmutableMap<String, Object>> objects) {
         if (json) {
-            console.out().print(JsonPrinter.print(ImmutableMap.of(what, objects)));
+            console.out().print(JsonPrinter.print(ImmutableMap.of(SORTS.containsKey(what) ? what : SCENARIOS, objects)));
         } else {
-            PlainText.columns(rows, PlainText.WIDTH).forEach(console.out()::println);
+            PlainText.columns(rows, console.screen().width()).forEach(console.out()::println);
         }
     }
 
-    private void printScenarios() {
+    private boolean isBrief() {
+        return !json && console.screen().isBrief();
+    }
+
+    /** The names of the scenarios by their first word. */
+    private ImmutableListMultimap<String, String> groups() {
+        return Multimaps.index(console.algorithms().scenarios().names(), name -> name.replaceFirst("-.*", ""));
+    }
+
+    private void printGroups() {
+        PlainText text = new PlainText(console.screen().width());
+        text.line("Scenarios, in groups").gap();
+        PlainText.columns(
+                        groups().asMap().entrySet().stream()
+                                .map(group -> ImmutableList.of(
+                                        "  " + group.getKey(),
+                                        PlainText.rightAligned(Integer.toString(group.getValue().size()), 2),
+                                        "such as " + example(group.getValue())))
+                                .toList(),
+                        console.screen().width())
+                .forEach(text::line);
+        text.gap()
+                .rows("start", List.of(console.call().with("run", "bully-leader-crash", "--html", "run.html").toString()))
+                .rows("a group", List.of(console.call().with("list", "bully").toString()))
+                .paragraph("more", "--details, or list " + String.join(", ", SORTS.keySet()));
+        console.out().print(text);
+    }
+
+    /** The first scenario that is no exercise. */
+    private static String example(Collection<String> names) {
+        return names.stream()
+                .filter(name -> !name.contains("-bug-"))
+                .findFirst()
+                .orElse(names.iterator().next());
+    }
+
+    /** Only the names, where their descriptions would not fit a screen. */
+    private void printNames(List<Word> words) {
+        PlainText text = new PlainText(console.screen().width());
+        String names = words.stream().map(Word::name).distinct().collect(Collectors.joining(", "));
+        PlainText.wrapped(names, console.screen().width()).forEach(text::line);
+        text.gap()
+                .rows("next", List.of(console.call().with("explain", words.get(0).name()).toString()))
+                .paragraph("more", "--details");
+        console.out().print(text);
+    }
+
+    private void printScenarios(Collection<String> names) {
         ScenarioSource source = new ScenarioSource(console);
-        List<Scenario> scenarios = console.algorithms().scenarios().names().stream()
+        List<Scenario> scenarios = names.stream()
                 .map(name -> source.read(name, Overrides.none()).orThrow())
                 .toList();
         print(
                 scenarios.stream()
-                        .map(scenario -> ImmutableList.of(scenario.name(), scenario.question()))
+                        .map(scenario -> ImmutableList.of(scenario.name(), question(scenario, names.size())))
                         .toList(),
                 scenarios.stream()
                         .map(scenario -> ImmutableMap.<String, Object>of(
@@ -114,6 +181,12 @@ final class ListCommand implements Callable<Integer> {
                                 "question", scenario.question(),
                                 "expected", scenario.expected()))
                         .toList());
+    }
+
+    /** In the short form, as much of it as lets all scenarios fit a screen. */
+    private String question(Scenario scenario, int scenarios) {
+        int room = Math.max(1, LINES_MAX / scenarios) * (console.screen().width() - NAME_WIDTH);
+        return isBrief() ? Ascii.truncate(scenario.question(), room, "…") : scenario.question();
     }
 
     private ImmutableList<Word> parameters() {

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.ScreenOptions;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.algorithm.AlgorithmProvider;
@@ -37,8 +38,8 @@ import picocli.CommandLine.TypeConversionException;
         commandListHeading = "%nCommands:%n",
         footer = {
             "",
-            "Exit codes: 0 all checks passed, 1 a check failed, 2 bad usage or scenario, 3 a replay differs,",
-            "4 endpoint unreachable, 5 a fault had no effect, 70 internal error, 130 interrupted.",
+            "Exit codes: 0 all checks passed, 1 a check failed, 2 bad usage or scenario, 3 a replay differs, "
+                    + "4 endpoint unreachable, 5 a fault had no effect, 70 internal error, 130 interrupted.",
             "First steps: 'dsim list', 'dsim run bully-leader-crash', 'dsim explain bully'."
         })
 public final class Main {
@@ -151,16 +152,23 @@ public final class Main {
                         .type(String.class)
                         .description("Adds the algorithms and scenarios of a jar.")
                         .build());
+        ScreenOptions.addTo(line, console.screen());
+        shareVersion(line);
         line.setExpandAtFiles(false);
         line.setOut(console.out());
         line.setErr(console.err());
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
-        line.setUsageHelpWidth(PlainText.WIDTH);
+        line.setUsageHelpWidth(console.screen().width());
         line.registerConverter(LogFormat.class, new LogFormatConverter());
         line.registerConverter(Path.class, new PathConverter());
         line.setParameterExceptionHandler(new UsageMistake(console));
         line.setExecutionExceptionHandler(new ExceptionHandler(console));
         return line;
+    }
+
+    private static void shareVersion(CommandLine command) {
+        command.getCommandSpec().versionProvider(new BuildVersion());
+        command.getSubcommands().values().forEach(Main::shareVersion);
     }
 
     // Classes instead of lambdas: picocli's interfaces are compiled for Java 5. If a lambda implements such an

@@ -170,7 +170,7 @@ final class ReplayCommand implements Callable<Integer> {
                 files.print(console, page(verification, timeline, diagram));
             } else {
                 console.out().println(identical(verification));
-                PlainText corrected = new PlainText();
+                PlainText corrected = new PlainText(console.screen().width());
                 verification.correctedResults().forEach(each -> corrected.paragraph("corrected", each));
                 run.stored()
                         .origin()

@@ -178,16 +178,17 @@ final class RunCommand implements Callable<Integer> {
 
     private ImmutableList<TraceSink> listeners(Scenario scenario) {
         PrintWriter to = console.out();
+        int width = console.screen().width();
         ImmutableList.Builder<TraceSink> listeners = ImmutableList.builder();
         if (log == LogFormat.COLUMNS) {
             MessagesInFlight messages = new MessagesInFlight();
-            listeners.add(event -> PlainText.folded(EventText.columns(event, messages.next(event)), LOG_INDENT)
+            listeners.add(event -> PlainText.folded(EventText.columns(event, messages.next(event)), LOG_INDENT, width)
                     .forEach(to::println));
         } else if (isLogOnOut()) {
             listeners.add(event -> to.println(EventText.json(event)));
         }
         if (narrate) {
-            listeners.add(new Narration(scenario, to));
+            listeners.add(new Narration(scenario, console));
         }
         return listeners.build();
     }
@@ -213,7 +214,7 @@ final class RunCommand implements Callable<Integer> {
             }
         } else {
             PrintWriter to = isLogOnOut() ? console.err() : console.out();
-            to.print((narrate || log == LogFormat.COLUMNS ? "\n" : "") + TextPrinter.print(document));
+            to.print((narrate || log == LogFormat.COLUMNS ? "\n" : "") + console.text(document));
         }
     }
 

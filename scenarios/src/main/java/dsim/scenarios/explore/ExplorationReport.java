@@ -1,5 +1,6 @@
 package dsim.scenarios.explore;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
@@ -70,6 +71,11 @@ public final class ExplorationReport {
         if (!notes.isEmpty()) {
             sections.add(new Paragraphs("notes", "Notes", notes));
         }
+        sections.add(
+                result.found().isPresent()
+                        ? Answer.of()
+                        : Answer.of("The search does not cover " + notCovered().get(0) + ", among other things.")
+                                .showing(levels()));
         return Document.of(
                 "Exploration of " + scenario.name(),
                 status(),

@@ -1,5 +1,7 @@
 package dsim.scenarios.hunt;
 
+import dsim.scenarios.run.RunReport;
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Facts;
 import dsim.document.Listing;
@@ -56,7 +58,17 @@ public final class FailureReport {
                     assumptions));
         }
         sections.add(new Listing("test", "As a test", test(smallest, file)));
-        return sections.build();
+        return sections.add(answer(smallest, file)).build();
+    }
+
+    private static Answer answer(Shrinker.Failing smallest, String file) {
+        Answer ofRun = Answer.in(new RunReport(smallest.result()).document().sections());
+        Failure failure = smallest.failure();
+        return Answer.of(
+                        "The check '" + failure.check() + "' fails at " + RunReport.time(failure.atNanos()) + ": "
+                                + failure.explanation() + ".",
+                        "The scenario is in " + file + ", and the page beside it plays the run.")
+                .showing(ofRun.evidence().get(0));
     }
 
     private static ImmutableList<String> test(Shrinker.Failing smallest, String file) {

@@ -1,5 +1,7 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.collect.Iterables;
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -71,6 +73,10 @@ public final class HuntReport {
                             + " passed, but a planned fault or all random ones had no effect"
                             + (result.hunt().scenario().hasPrograms() ? ", or a watch rule matched no line" : ""))));
         }
+        all.add(Answer.of(result.runs() == 1 && !isInterrupted
+                        ? SeedList.range(result.hunt().firstSeed(), 1).hint()
+                        : "")
+                .showing(Iterables.toArray(Iterables.filter(all.build(), each -> !each.key().equals("warnings")), Section.class)));
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
                 result.failures().isEmpty() ? Status.PASS : Status.FAIL,

@@ -1,5 +1,7 @@
 package dsim.scenarios.run;
 
+import dsim.document.Answer;
+import dsim.check.Measurement;
 import com.google.common.collect.ImmutableCollection;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -271,10 +273,20 @@ public final class RunEvaluator {
     }
 
     private ImmutableList<Section> sections() {
-        return Stream.concat(
-                        requests.table().stream(),
-                        observers.values().stream().flatMap(observer -> observer.sections().stream()))
-                .collect(ImmutableList.toImmutableList());
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        requests.table().ifPresent(sections::add);
+        observers.values().forEach(observer -> sections.addAll(observer.sections()));
+        reported().stream()
+                .map(algorithm -> algorithm.answer(this::measurement))
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct()
+                .forEach(sentence -> sections.add(Answer.of(sentence)));
+        return sections.build();
+    }
+
+    private Measurement measurement(String metric) {
+        Gauge gauge = gauges.get(metric);
+        return gauge == null ? Measurement.NONE : gauge.metric().measurement();
     }
 
     private ImmutableList<String> warnings(

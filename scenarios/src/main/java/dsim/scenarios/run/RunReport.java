@@ -1,5 +1,9 @@
 package dsim.scenarios.run;
 
+import java.util.stream.Stream;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -126,7 +130,7 @@ public final class RunReport {
         return this;
     }
 
-    /** Adds a space-time diagram below the checks. */
+    /** Adds the events that the player and the space-time diagram show, at the top of a page. */
     public RunReport diagram(Optional<SpaceTime> drawn) {
         diagram = drawn;
         return this;
@@ -151,15 +155,14 @@ public final class RunReport {
 
     public Document document() {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
-        all.add(new Facts("overrides", "Overrides", overrides));
-        all.add(header());
-        all.add(checks());
-        result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
         diagram.ifPresent(all::add);
+        all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
+        result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
         charts.stream().filter(Timeline.class::isInstance).forEach(all::add);
         all.add(timeline(), faults());
-        result.sections().stream().filter(each -> !isTopology(each)).forEach(all::add);
-        all.addAll(sections);
+        Stream.concat(result.sections().stream().filter(each -> !isTopology(each)), sections.stream())
+                .filter(each -> !(each instanceof Answer))
+                .forEach(all::add);
         all.add(metrics());
         all.add(DeprecatedFields.of(result));
         charts.stream().filter(Chart.class::isInstance).forEach(all::add);
@@ -170,8 +173,28 @@ public final class RunReport {
                 && (world == World.SIMULATED || !scenario.claims().isEmpty())) {
             all.add(new Paragraphs("warnings", "Warnings", result.warnings()));
         }
-        all.add(footer());
+        all.add(footer(), answer());
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
+    }
+
+    /** The sections that a command has added are its result, unless they contain an answer. */
+    private Answer answer() {
+        if (unreachable.isPresent()) {
+            return Answer.of();
+        }
+        Answer answer = new RunAnswer(result).with(Answer.in(Iterables.concat(result.sections(), sections)));
+        return sections.stream().anyMatch(Answer.class::isInstance)
+                ? answer
+                : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
+    }
+
+    private static boolean isShown(Section section) {
+        return !section.key().equals("warnings") && (section instanceof Facts || !section.title().isEmpty());
+    }
+
+    /** The faults of a run and the changes of its roles in words, by their time in nanoseconds. */
+    public static ImmutableSortedMap<Long, String> story(RunResult result) {
+        return new RunStory(result).moments();
     }
 
     private static boolean isTopology(Section section) {

@@ -1,5 +1,7 @@
 package dsim.scenarios.study;
 
+import com.google.common.collect.ImmutableSet;
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.document.Document;
@@ -149,16 +151,36 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                 + (ratio.p() < 0.001 ? "p < 0.001" : "p = " + Numbers.fixed(ratio.p(), 3)) + ": " + which;
     }
 
+    private Answer answer() {
+        String finding =
+                switch (study.finding()) {
+                    case POWER_LAW -> "The tail passes the test for a power law.";
+                    case REJECTED -> "The test rejects a power law, so α does not describe these values.";
+                    case UNDECIDED -> "Another law explains the tail at least as well as a power law.";
+                    case NOT_ENOUGH_DATA -> "The tail is too small to test for a power law.";
+                    case UNTESTED -> "Whether the tail is a power law is not tested: that needs --bootstrap.";
+                };
+        ImmutableSet<String> shown = ImmutableSet.of("read", "values", "alpha", "n_tail", "p", "usual fit");
+        return Answer.of(
+                        "The exact fit gives α\u00a0=\u00a0" + Numbers.fixed(study.fit().alpha(), 2) + " for the values from "
+                                + Numbers.exact(study.fit().xMin()) + " up.",
+                        finding)
+                .showing(Facts.of("", "", words().stream().filter(fact -> shown.contains(fact.label())).toArray(Fact[]::new)));
+    }
+
     public Document document() {
         return new Document(
                 "The tail of " + name,
-                status(study.finding()),
+                Status.NONE,
                 study.verdict(),
                 ImmutableList.of(
                         new Facts("", "", numbers()),
-                        new Facts("", "Fit", words()),
                         TailCharts.survival(
                                 "survival", "Share of values that are x or larger", "value x", tally, study),
+                        new Facts("", "Fit", words()),
+                        answer(),
+                        // A rejected power law is a result and no failure, so only programs get it as a verdict.
+                        new Value.Fields(() -> ImmutableMap.of("verdict", status(study.finding()).toString())).asSection(),
                         TailCharts.histogram("histogram", "Histogram", "value x", tally, study),
                         new Paragraphs(
                                 "notes",

@@ -1,5 +1,6 @@
 package dsim.scenarios.study;
 
+import dsim.document.Numbers;
 import com.google.common.collect.ImmutableMap;
 import dsim.random.Seed;
 
@@ -39,6 +40,13 @@ public record SeedList(Seed first, long size, ImmutableMap<Seed, String> given) 
     /** The source text of a seed. */
     public String text(Seed seed) {
         return given.getOrDefault(seed, seed.toString());
+    }
+
+    /** For readers who took a single number for a count, a sentence on how to get so many seeds; otherwise empty. */
+    public String hint() {
+        return size == 1 && given.isEmpty() && first.value() > 1
+                ? "This is the one seed " + first + ". For " + Numbers.grouped(first.value()) + " seeds, write --seeds 1.." + first + "."
+                : "";
     }
 
     /** Such as {@code 1..30}. */

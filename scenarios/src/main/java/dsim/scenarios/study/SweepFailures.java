@@ -34,6 +34,16 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                 : List.of(each(failures, isShown ? "Runs that did not pass" : ""));
     }
 
+    /** The first run that did not pass. */
+    Table first(List<Run> runs) {
+        return each(
+                runs.stream()
+                        .filter(run -> run.summary().outcome() != Status.PASS)
+                        .limit(1)
+                        .toList(),
+                "The first run that did not pass");
+    }
+
     private Table each(List<Run> failures, String title) {
         return Table.of("failures", title, failures)
                 .words("values", valuesHeading(), run -> run.at().point().label())

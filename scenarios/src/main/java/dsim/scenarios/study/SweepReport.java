@@ -1,5 +1,6 @@
 package dsim.scenarios.study;
 
+import dsim.document.Answer;
 import com.google.common.base.Joiner;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
@@ -57,6 +58,8 @@ public final class SweepReport {
 
     /** The maximum number of lines in a chart. */
     private static final int LINES_MAX = 6;
+
+    private static final int BRIEF_METRICS_MAX = 2;
 
     private static final Pattern QUANTITY = Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)\\s*([A-Za-z%/]*)");
 
@@ -187,9 +190,41 @@ public final class SweepReport {
         sections.addAll(new SweepFailures(result.plan(), command).sections(runs(), result.outcome()))
                 .add(statistics(), DeprecatedFields.of(points, shown))
                 .addAll(charts());
-        sections.add(SweepNotes.of(result.plan(), points, shown));
+        sections.add(SweepNotes.of(result.plan(), points, shown), answer());
         return new Document(
                 title(), result.outcome(), summary(), sections.build(), Optional.of(data()), ImmutableList.of());
+    }
+
+    /** The first metric in words, the means of the first few, and the first run that did not pass. */
+    private Answer answer() {
+        Table.Columns<Point> means = table("", "Means, with 95 % intervals", points, point -> point)
+                .numbers("", "passed", point -> point.count(Status.PASS) + "/" + point.runs().size());
+        shown.stream()
+                .limit(BRIEF_METRICS_MAX)
+                .forEach(metric -> means.with(
+                        Column.numbers("", metric, unit(metric)),
+                        point -> point.mean(metric).map(MeanInterval::estimate)));
+        Answer answer = Answer.of(trend(shown.get(0)), result.plan().seeds().hint())
+                .showing(means.leading(StrictMath.max(1, paths().size())).build());
+        return result.outcome() == Status.PASS
+                ? answer
+                : answer.showing(new SweepFailures(result.plan(), command).first(runs()));
+    }
+
+    private String trend(String metric) {
+        Point first = points.get(0);
+        Point last = points.get(points.size() - 1);
+        return points.size() == 1
+                ? "The mean of " + metric + " is " + mean(metric, first) + "."
+                : "The mean of " + metric + " goes from " + mean(metric, first) + " at " + first.point().label()
+                        + " to " + mean(metric, last) + " at " + last.point().label() + ".";
+    }
+
+    private String mean(String metric, Point point) {
+        double[] values = point.values().get(metric);
+        return values == null
+                ? "unknown"
+                : (Numbers.significant(Summary.of(values).mean(), 4) + " " + unit(metric)).strip();
     }
 
     private String title() {

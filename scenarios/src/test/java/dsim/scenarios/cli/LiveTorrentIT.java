@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.console.Screen;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -96,6 +97,7 @@ class LiveTorrentIT {
                         out,
                         new PrintWriter(new StringWriter()),
                         false,
+                        new Screen(false, ImmutableMap.of()),
                         Shell.STOPPED,
                         directory,
                         ImmutableMap.of(),

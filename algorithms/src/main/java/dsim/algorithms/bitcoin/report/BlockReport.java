@@ -1,5 +1,7 @@
 package dsim.algorithms.bitcoin.report;
 
+import com.google.common.base.Ascii;
+import dsim.document.Answer;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -119,7 +121,7 @@ final class BlockReport {
                 new Fact("valid", "", validation.isValid())));
         tampered.ifPresent(it -> {
             Table steps = steps(it);
-            sections.add(change(it, steps)).add(steps);
+            sections.add(beforeAndAfter(it), change(it, steps)).add(steps);
             reactions.ifPresent(sections::add);
             sections.add(differences(it.tampering()))
                     .add(nextBlock(it))
@@ -136,6 +138,7 @@ final class BlockReport {
                 ? tampered.map(this::verdict).orElseGet(() -> "the block is valid" + unchecked(validation))
                 : "nodes reject this block: " + first(validation);
         sections.add(new DeprecatedFields(network(), coins).ofBlock(block, validation, tampered, next, summary));
+        sections.add(answer(tampered, summary));
         return new Document(
                 title(),
                 validation.isValid() ? (tampered.isPresent() ? Status.NONE : Status.PASS) : Status.FAIL,
@@ -157,6 +160,30 @@ final class BlockReport {
     }
 
     // ---- verdict
+
+    private Answer answer(Optional<TamperedBlock> tampered, String summary) {
+        String verdict = Ascii.toUpperCase(summary.charAt(0)) + summary.substring(1) + ".";
+        if (tampered.isEmpty() || !validation.isValid()) {
+            return Answer.of().showing(blockFacts());
+        }
+        TamperedBlock it = tampered.get();
+        Redirection change = it.tampering().redirection();
+        Answer answer = Answer.of(
+                "The original block is valid" + unchecked(validation) + ".",
+                "The change redirects " + Amount.inBitcoins(output(block, change).value()) + " BTC, output "
+                        + change.output() + " of transaction " + change.transaction() + ".",
+                it.last().isValid() ? verdict : BlockAnswer.rejection(it.last()));
+        Answer shown = answer.showing(Facts.of("", "", new Fact("", "hash", block.hash())), beforeAndAfter(it));
+        return reactions.map(shown::showing).orElse(shown);
+    }
+
+    private Table beforeAndAfter(TamperedBlock it) {
+        Redirection change = it.tampering().redirection();
+        return BlockAnswer.beforeAndAfter(
+                it,
+                validation,
+                List.of(Payee.describe(output(block, change).script(), network()), Payee.describe(change.script(), network())));
+    }
 
     private String verdict(TamperedBlock it) {
         if (it.tampering().changesNothing()) {

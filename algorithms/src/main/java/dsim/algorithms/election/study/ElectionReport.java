@@ -1,5 +1,9 @@
 package dsim.algorithms.election.study;
 
+import java.util.stream.Collectors;
+import com.google.common.collect.Multimaps;
+import com.google.common.base.Joiner;
+import dsim.document.Answer;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -90,6 +94,20 @@ record ElectionReport(ImmutableList<Row> rows) {
             return totals.length == 0 ? Optional.empty() : Optional.of(Summary.of(totals));
         }
 
+        /** Without a measured mean, that of the closed form. */
+        private double usual() {
+            return mean().map(Summary::mean)
+                    .orElseGet(() -> algorithm.mean().messages().applyAsDouble(n));
+        }
+
+        /** Half the width of the mean's interval, or why there is none. */
+        private Object uncertainty() {
+            boolean isSample = rows.stream().anyMatch(row -> row.role() == Role.SAMPLE);
+            return interval()
+                    .<Object>map(interval -> Value.of(interval.halfWidth(), 1))
+                    .orElse(isSample || mean().isEmpty() ? "unknown" : "exact");
+        }
+
         private Optional<Interval> interval() {
             return mean().filter(summary -> n >= ESTIMATED_FROM && summary.min() < summary.max())
                     .filter(summary -> rows.stream().anyMatch(row -> row.role() == Role.SAMPLE))
@@ -118,6 +136,57 @@ record ElectionReport(ImmutableList<Row> rows) {
         return rows.stream().filter(row -> row.largestDifference() > 0).collect(toImmutableList());
     }
 
+    // ---- the answer
+
+    private Answer answer() {
+        ImmutableListMultimap<Integer, Group> bySize = algorithms().stream()
+                .flatMap(algorithm -> groups(algorithm).stream())
+                .sorted(Comparator.comparingInt(Group::n))
+                .collect(ImmutableListMultimap.toImmutableListMultimap(Group::n, group -> group));
+        Table.Columns<Integer> table = Table.of("", "Messages of one election: mean (best to worst case)", bySize.keySet())
+                .numbers("", "nodes", n -> n);
+        for (ClosedForms algorithm : algorithms()) {
+            table.numbers("", algorithm.algorithm(), n -> bySize.get(n).stream()
+                    .filter(group -> group.algorithm().equals(algorithm))
+                    .findFirst()
+                    .map(ElectionReport::range));
+        }
+        String worst = algorithms().stream()
+                .map(each -> each.worst().formula().replace(' ', '\u00a0') + " (" + each.algorithm() + ")")
+                .collect(Collectors.joining(", ", "For n nodes, the worst case costs ", "."));
+        return Answer.of(
+                        cheapest(bySize, "On average", Group::usual),
+                        cheapest(bySize, "In the best case", Group::best),
+                        cheapest(bySize, "In the worst case", Group::worst),
+                        worst)
+                .showing(table.build());
+    }
+
+    private static String range(Group group) {
+        return Numbers.grouped(group.usual(), 0)
+                + (group.best() == group.worst()
+                        ? ""
+                        : " (" + Numbers.grouped(group.best(), 0) + " to " + Numbers.grouped(group.worst(), 0) + ")");
+    }
+
+    /** Which algorithm is cheapest at which numbers of nodes. */
+    private String cheapest(ImmutableListMultimap<Integer, Group> bySize, String when, ToDoubleFunction<Group> cost) {
+        if (algorithms().size() < 2) {
+            return "";
+        }
+        ImmutableListMultimap<String, Integer> sizes = Multimaps.index(
+                bySize.keySet(),
+                n -> Collections.min(bySize.get(n), Comparator.comparingDouble(cost))
+                        .algorithm()
+                        .algorithm());
+        return sizes.asMap().entrySet().stream()
+                .map(winner -> winner.getKey() + " is cheapest "
+                        + (winner.getValue().size() == sizes.size() && sizes.size() > 1
+                                ? "at every size"
+                                : "with " + Joiner.on(", ").join(winner.getValue()) + " nodes"))
+                .collect(Collectors.joining("; ", when + ", ", "."));
+    }
+
     // ---- sections
 
     private Table messages() {
@@ -138,8 +207,9 @@ record ElectionReport(ImmutableList<Row> rows) {
                 .numbers("mean", "mean", group -> group.mean().map(mean -> Value.of(mean.mean(), 1)))
                 .numbers(
                         "meanHalfWidth",
-                        "± 95 %",
+                        "",
                         group -> group.interval().map(interval -> Value.of(interval.halfWidth(), 1)))
+                .numbers("", "± 95 %", Group::uncertainty)
                 .numbers(
                         "meanTheory",
                         "theory",
@@ -157,15 +227,16 @@ record ElectionReport(ImmutableList<Row> rows) {
     }
 
     private Table closedForms() {
+        boolean hasGrowth = algorithms().stream().noneMatch(each -> growth(each).equals(Value.NONE));
         return Table.of(
                         "closedForms",
-                        "Closed forms, and the measured growth of the worst case: n to the power of",
+                        hasGrowth ? "Closed forms, and the measured growth of the worst case: n to the power of" : "Closed forms",
                         algorithms())
                 .words("algorithm", "algorithm", ClosedForms::algorithm)
                 .words("best", "best", algorithm -> algorithm.best().formula())
                 .words("mean", "mean", algorithm -> algorithm.mean().formula())
                 .words("worst", "worst", algorithm -> algorithm.worst().formula())
-                .numbers("growth", "power", this::growth)
+                .numbers("growth", hasGrowth ? "power" : "", this::growth)
                 .with(Column.below("variable", "depends on"), ClosedForms::variable)
                 .build();
     }
@@ -245,7 +316,6 @@ record ElectionReport(ImmutableList<Row> rows) {
     Document document() {
         ImmutableList<Row> wrong = wrong();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(messages(), closedForms());
         sections.add(
                 chart("worst", "Messages of one election, worst case", ClosedForms::worst, Group::worst),
                 chart(
@@ -253,7 +323,7 @@ record ElectionReport(ImmutableList<Row> rows) {
                         "Messages of one election, mean",
                         ClosedForms::mean,
                         group -> group.mean().map(Summary::mean).orElse(Double.NaN)));
-        sections.add(situations(), DeprecatedFields.of(rows));
+        sections.add(answer(), messages(), closedForms(), situations(), DeprecatedFields.of(rows));
         if (!wrong.isEmpty()) {
             sections.add(new Paragraphs(
                     "wrong",

@@ -73,6 +73,7 @@ public final class GossipMetrics {
                         Failures::detection))
                 .metric(FAILURES.metric(
                         "gossip.false-deaths", COUNT, "live neighbours that were declared dead", Failures::falseDeaths))
+                .answer(GossipAnswer::of)
                 .reportOfAggregates("overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES)));
     }
 

@@ -1,5 +1,9 @@
 package dsim.algorithms.gossip.study;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import dsim.document.Table;
+import dsim.document.Answer;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.ImmutableList;
@@ -17,15 +21,54 @@ final class AlphaAnswer {
 
     private AlphaAnswer() {}
 
-    /** Two sentences on the fits of one rule, which are sorted by size. */
-    static Paragraphs of(List<DegreeFit> fits) {
+    static Answer of(AlphaReport report) {
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        AttachmentTheory rule = report.rules().stream()
+                .filter(each -> each.rule().isTopHalf())
+                .findFirst()
+                .orElse(report.rules().get(0));
+        List<DegreeFit> fits = report.of(rule);
         DegreeFit largest = fits.get(fits.size() - 1);
-        String exponents = exponents(fits);
-        return new Paragraphs(
-                "answer",
-                "",
-                ImmutableList.of("With the rule " + largest.theory().title() + ", the usual fit gives "
-                        + (exponents.isEmpty() ? "no α" : "α = " + exponents) + ". " + verdict(largest) + "."));
+        if (rule.rule().isTopHalf()) {
+            sentences.add("A published lab program makes four claims for the rule " + rule.title() + ".");
+            Stream.of(AlphaClaim.values()).forEach(claim -> sentences.add(claim.verdict(fits)));
+            sentences.add(
+                    largest.isHalfGraph()
+                            ? "The power law is not reproduced: the degrees are spread evenly."
+                            : verdict(largest) + ".");
+        } else {
+            String exponents = exponents(fits);
+            sentences.add("With the rule " + rule.title() + ", the usual fit gives "
+                    + (exponents.isEmpty() ? "no α" : "α = " + exponents) + ". " + verdict(largest) + ".");
+        }
+        return new Answer(sentences.add(toQuote(report)).build(), ImmutableList.of(table(report)));
+    }
+
+    private static Table table(AlphaReport report) {
+        Table.Columns<AttachmentTheory> table =
+                Table.of("", "", report.rules()).words("", "α by the usual fit", AttachmentTheory::title);
+        for (int n : report.sizes()) {
+            table.numbers("", "N=" + Numbers.grouped(n), rule -> report.of(rule).stream()
+                    .filter(fit -> fit.n() == n && fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
+                    .findFirst()
+                    .map(fit -> mean(fit.usualAlphas(Scale.CONTINUOUS)))
+                    .orElse("no fit"));
+        }
+        return table.build();
+    }
+
+    /** Which estimate to quote, with the largest overlay that has an exponent in theory as the example. */
+    private static String toQuote(AlphaReport report) {
+        String advice = "Quote the discrete fit: the usual fit treats degrees as continuous, which overestimates α.";
+        return report.fits().stream()
+                .filter(fit -> fit.theory().exponent().isPresent() && fit.isLargeEnough())
+                .max(Comparator.comparingInt(DegreeFit::n))
+                .map(fit -> advice + " For " + fit.theory().title() + " at N\u00a0=\u00a0" + Numbers.grouped(fit.n())
+                        + ", the discrete fit gives "
+                        + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " and theory "
+                        + Numbers.fixed(fit.theory().exponent().orElseThrow(), 2) + ".")
+                .orElse("Quote α only for a power law, and then the discrete fit: the usual fit treats degrees as"
+                        + " continuous, which overestimates α.");
     }
 
     /** Where the published "3, then between 2 and 3" can come from; empty if that rule was not measured. */
@@ -45,7 +88,7 @@ final class AlphaAnswer {
     static String exponent(DegreeFit fit) {
         Stats alphas = fit.usualAlphas(Scale.CONTINUOUS);
         if (alphas.count() == 0) {
-            return "–";
+            return "no\u00a0fit";
         }
         return mean(alphas)
                 + (alphas.count() == 1 ? "" : "\u00a0(" + Numbers.fixed(alphas.sampleStandardDeviation(), 2) + ")");
@@ -65,8 +108,6 @@ final class AlphaAnswer {
     private static String verdict(DegreeFit fit) {
         if (fit.study().isEmpty()) {
             return "All peers have the same degree";
-        } else if (fit.theory().rule().isTopHalf() && fit.isHalfGraph()) {
-            return "The degrees follow no power law: they are spread evenly, so α describes only the few highest ones";
         }
         Finding finding = fit.study().get().finding();
         return "With " + Numbers.grouped(fit.n()) + " peers, "

@@ -1,5 +1,7 @@
 package dsim.algorithms.gossip.study;
 
+import java.util.List;
+import dsim.reports.stats.Scale;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -22,37 +24,60 @@ final class AlphaCharts {
 
     private AlphaCharts() {}
 
-    /** The exponents of the rules that lead to a power law, beside theory and the claim for the other rule. */
+    /** The usual fit of every rule against the number of peers, with the claim as thin lines. */
+    static Chart usualFits(AlphaReport report) {
+        Chart.Builder chart =
+                Chart.titled("", "α by the usual fit, for each rule", Axis.log("peers N"), Axis.log("α"));
+        for (AttachmentTheory rule : report.rules()) {
+            List<DegreeFit> fitted = report.of(rule).stream()
+                    .filter(fit -> fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
+                    .toList();
+            double[] alphas = fitted.stream()
+                    .mapToDouble(fit -> fit.usualAlphas(Scale.CONTINUOUS).mean())
+                    .toArray();
+            chart.with(Series.estimates(
+                    rule.title(), fitted.stream().mapToDouble(DegreeFit::n).toArray(), alphas, alphas, alphas));
+        }
+        if (report.rules().stream().anyMatch(rule -> rule.rule().isTopHalf())) {
+            chart.level(4.8, "claim for N = 4").level(3, "claim for N > 20").level(2, "claim for large N: 2 to 3");
+        }
+        return chart.caption("Each mark is the mean of the overlays of one size. The claim is about top-half.")
+                .build();
+    }
+
+    /** The discrete fits of the rules that lead to a power law; for programs also with the claim as a band. */
     static ImmutableList<Section> againstSize(AlphaReport report) {
-        ImmutableList<AttachmentTheory> powerLaws = report.rules().stream()
-                .filter(rule -> rule.exponent().isPresent())
-                .collect(toImmutableList());
-        if (powerLaws.isEmpty()) {
+        if (report.rules().stream().noneMatch(rule -> rule.exponent().isPresent())) {
             return ImmutableList.of();
         }
-        int most = StrictMath.max(31, report.sizes().last());
-        Chart.Builder chart = Chart.titled(
-                        "alpha", "Exponent α by number of peers", Axis.log("peers N"), Axis.linear("α"))
-                .with(Series.band(
-                        "claim for top-half",
-                        new double[] {4, 20, 30, most},
-                        new double[] {4.75, 2.95, 2, 2},
-                        new double[] {4.85, 3.05, 3, 3}));
-        for (AttachmentTheory rule : powerLaws) {
+        Series claim = Series.band(
+                "claim for top-half",
+                new double[] {4, 20, 30, StrictMath.max(31, report.sizes().last())},
+                new double[] {4.75, 2.95, 2, 2},
+                new double[] {4.85, 3.05, 3, 3});
+        return ImmutableList.of(
+                discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law")),
+                discreteFits(report, bySize("alpha", "").with(claim)));
+    }
+
+    private static Chart.Builder bySize(String key, String title) {
+        return Chart.titled(key, title, Axis.log("peers N"), Axis.linear("α"));
+    }
+
+    private static Chart discreteFits(AlphaReport report, Chart.Builder chart) {
+        for (AttachmentTheory rule : report.rules()) {
             ImmutableList<DegreeFit> own =
                     report.of(rule).stream().filter(AlphaCharts::hasExponent).collect(toImmutableList());
-            chart.with(Series.estimates(
-                            rule.title(),
-                            own.stream().mapToDouble(DegreeFit::n).toArray(),
-                            numbers(own, study -> study.fit().alpha()),
-                            numbers(own, AlphaReport::low),
-                            numbers(own, AlphaReport::high)))
-                    .level(rule.exponent().orElseThrow(), "theory, " + rule.title());
+            rule.exponent()
+                    .ifPresent(theory -> chart.with(Series.estimates(
+                                    rule.title(),
+                                    own.stream().mapToDouble(DegreeFit::n).toArray(),
+                                    numbers(own, study -> study.fit().alpha()),
+                                    numbers(own, AlphaReport::low),
+                                    numbers(own, AlphaReport::high)))
+                            .level(theory, "theory, " + rule.title()));
         }
-        return ImmutableList.of(chart.caption(
-                        "With 95 % intervals. Only preferential attachment leads to a power law; the other rules have no"
-                                + " exponent to show.")
-                .build());
+        return chart.caption("With 95 % intervals.").build();
     }
 
     private static double[] numbers(ImmutableList<DegreeFit> fits, ToDoubleFunction<PowerLawStudy> number) {

@@ -266,7 +266,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
 
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(AlphaAnswer.of(of(rules().get(0))), usualExponents());
+        sections.add(AlphaCharts.usualFits(this), AlphaAnswer.of(this), usualExponents());
         AlphaAnswer.originOfTheClaim(fits)
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));
         sections.add(verdicts()).addAll(AlphaCharts.againstSize(this)).add(quality());

@@ -1,5 +1,8 @@
 package dsim.algorithms.torrent.study;
 
+import com.google.common.collect.Iterables;
+import dsim.document.Numbers;
+import dsim.document.Answer;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -104,9 +107,18 @@ public final class DistributionStudy {
                 beaten == 0
                         ? "no run is faster than the lower bounds"
                         : beaten + " of " + runs.size() + " runs are faster than the lower bounds",
-                ImmutableList.of(table(servers, swarms), chart(servers, swarms), notes()),
+                ImmutableList.of(chart(servers, swarms), table(servers, swarms), notes(), answer(servers, swarms)),
                 Optional.of(data(runs)),
                 ImmutableList.of());
+    }
+
+    private static Answer answer(ImmutableList<Point> servers, ImmutableList<Point> swarms) {
+        Point server = Iterables.getLast(servers);
+        Point swarm = Iterables.getLast(swarms);
+        return Answer.of("For " + Numbers.counted(server.nodes(), "node") + ", a server needs "
+                        + Numbers.significant(server.times().mean(), 3) + " times as long as it takes to upload the file once (F/u), and a swarm "
+                        + Numbers.significant(swarm.times().mean(), 3) + " times.")
+                .showing(table(servers, swarms));
     }
 
     private static ImmutableList<Point> points(ImmutableList<Run> runs, boolean isSwarm) {

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.console;
 
+import dsim.reports.print.TextPrinter;
+import dsim.document.Document;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.PlainText;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
  * @param out standard output, for results
  * @param err standard error, for errors and progress
  * @param isWatched whether standard error is a terminal; progress is shown only there
+ * @param screen the form of text on standard output
  * @param clock the system clock
  * @param directory the working directory
  * @param environment the environment variables
@@ -25,6 +28,7 @@ public record Console(
         PrintWriter out,
         PrintWriter err,
         boolean isWatched,
+        Screen screen,
         Ticker clock,
         Path directory,
         ImmutableMap<String, String> environment,
@@ -36,17 +40,24 @@ public record Console(
 
     /** The console of this process. */
     public static Console ofProcess() {
+        ImmutableMap<String, String> environment = ImmutableMap.copyOf(System.getenv());
         return new Console(
                 new PrintWriter(ConsoleWriter.of(new StandardOutput(), "stdout"), false),
                 new PrintWriter(ConsoleWriter.of(System.err, "stderr"), true),
-                Files.exists(Path.of("/proc/self/fd"))
-                        ? isTerminal(Path.of("/proc/self/fd/2"))
-                        : ConsoleWriter.hasConsole(),
+                isOnTerminal(2),
+                new Screen(isOnTerminal(1), environment),
                 Ticker.systemTicker(),
                 Path.of(""),
-                ImmutableMap.copyOf(System.getenv()),
+                environment,
                 Invocation.ofProcess(),
                 AlgorithmRegistry.ofClassPath());
+    }
+
+    private static boolean isOnTerminal(int descriptor) {
+        Path files = Path.of("/proc/self/fd");
+        return Files.exists(files)
+                ? isTerminal(files.resolve(Integer.toString(descriptor)))
+                : ConsoleWriter.hasConsole();
     }
 
     /**
@@ -64,7 +75,12 @@ public record Console(
 
     /** This console with the algorithms of further jars. */
     public Console with(AlgorithmJars jars) {
-        return new Console(out, err, isWatched, clock, directory, environment, jars.in(call), jars.load(directory));
+        return new Console(out, err, isWatched, screen, clock, directory, environment, jars.in(call), jars.load(directory));
+    }
+
+    /** A report as text for standard output. */
+    public String text(Document report) {
+        return TextPrinter.print(report, screen.style());
     }
 
     /** Reports a usage error. */
@@ -84,7 +100,7 @@ public record Console(
             if (line.startsWith(command)) { // never folded, so that it can be pasted
                 err.println("  " + PlainText.escaped(line));
             } else {
-                PlainText.folded("  " + line, INDENT).forEach(err::println);
+                PlainText.folded("  " + line, INDENT, screen.width()).forEach(err::println);
             }
         }
         return ExitCode.USAGE;
@@ -92,6 +108,6 @@ public record Console(
 
     /** Prints a message to standard error. Line breaks are escaped, so that untrusted text cannot forge a message. */
     public void report(String sentence) {
-        PlainText.folded("dsim: " + sentence, INDENT).forEach(err::println);
+        PlainText.folded("dsim: " + sentence, INDENT, screen.width()).forEach(err::println);
     }
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.console;
 
+import dsim.scenarios.diagram.Narrator;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Describes a run in sentences: those of the algorithms, and the faults of the network. */
+/** Prints the sentences of a {@link Narrator} as the events happen. */
 public final class Narration implements TraceSink {
 
     /** Receives the sentences. */
@@ -33,28 +34,17 @@ public final class Narration implements TraceSink {
 
     private static final int TIME = 11;
 
-    /** Describes the events of a node. */
-    private record Narrator(Algorithm<?, ?, ?> algorithm, Function<TraceEvent, Optional<String>> sentence) {}
-
-    private final ImmutableMap<Address, Narrator> narrators;
-
+    private final Narrator narrator;
     private final Output output;
     private Runnable before = () -> {};
 
     /** Prints the sentences in lines that fit a terminal. */
-    public Narration(Scenario scenario, PrintWriter out) {
-        this(scenario, (nanos, sentence, details) -> print(nanos, sentence, details, out));
+    public Narration(Scenario scenario, Console console) {
+        this(scenario, (nanos, sentence, details) -> print(nanos, sentence, details, console));
     }
 
     public Narration(Scenario scenario, Output output) {
-        ImmutableMap.Builder<Address, Narrator> byNode = ImmutableMap.builder();
-        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
-            Narrator narrator = new Narrator(algorithm, algorithm.narrator());
-            scenario.groupsThatRun(algorithm).stream()
-                    .flatMap(group -> group.addresses().stream())
-                    .forEach(node -> byNode.put(node, narrator));
-        }
-        this.narrators = byNode.buildOrThrow();
+        this.narrator = new Narrator(scenario);
         this.output = output;
     }
 
@@ -66,58 +56,22 @@ public final class Narration implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        switch (event.kind()) {
-            case FAULT -> printFault(event, " begins");
-            case FAULT_END -> printFault(event, " is over");
-            default -> {
-                Narrator narrator = narrators.get(event.node());
-                if (narrator != null) {
-                    narrator.sentence()
-                            .apply(event)
-                            .or(() -> hostEvent(event))
-                            .ifPresent(sentence -> print(
-                                    event.timeNanos(),
-                                    sentence,
-                                    narrator.algorithm().details(event)));
-                }
-            }
-        }
-    }
-
-    /** The default description of an event that the algorithm does not describe. */
-    private static Optional<String> hostEvent(TraceEvent event) {
-        String node = event.node().host();
-        return switch (event.kind()) {
-            case CRASH -> Optional.of(node + " crashes");
-            case PAUSE -> Optional.of(node + " pauses");
-            case RESUME -> Optional.of(node + " resumes");
-            default -> Optional.empty();
-        };
-    }
-
-    /** Prints a network fault. Faults of nodes are described by the events of the nodes. */
-    private void printFault(TraceEvent event, String how) {
-        String text = event.subject().toString();
-        boolean isOfNodes = Stream.of(FaultType.CRASH, FaultType.RESTART, FaultType.PAUSE)
-                .anyMatch(word -> text.startsWith(word + " "));
-        if (!isOfNodes) {
-            print(event.timeNanos(), text + how, ImmutableList.of());
-        }
-    }
-
-    private void print(long nanos, String sentence, ImmutableList<String> details) {
-        before.run();
-        output.print(nanos, sentence, details);
+        narrator.sentence(event).ifPresent(sentence -> {
+            before.run();
+            output.print(event.timeNanos(), sentence, narrator.details(event));
+        });
     }
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */
-    private static void print(long nanos, String sentence, ImmutableList<String> details, PrintWriter out) {
+    private static void print(long nanos, String sentence, ImmutableList<String> details, Console console) {
+        PrintWriter out = console.out();
+        int width = console.screen().width();
         String margin = PlainText.rightAligned(RunReport.time(nanos), TIME) + "  ";
-        for (String line : PlainText.wrapped(PlainText.escaped(sentence), PlainText.WIDTH - margin.length())) {
+        for (String line : PlainText.wrapped(PlainText.escaped(sentence), width - margin.length())) {
             out.print(margin + line + "\n");
             margin = " ".repeat(margin.length());
         }
-        PlainText below = new PlainText();
+        PlainText below = new PlainText(width);
         details.forEach(below::quote);
         out.print(below);
     }

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.console;
 
+import com.google.common.base.Ascii;
 import dsim.reports.print.PlainText;
 import java.time.Duration;
 
@@ -35,8 +36,9 @@ public final class StatusLine implements AutoCloseable {
     /** Replaces the text. */
     public void show(String text) {
         postpone();
-        print("\r" + PlainText.padded(text, width));
-        width = text.length();
+        String fitting = Ascii.truncate(text, console.screen().width() - 1, "…"); // a wrapped line cannot be replaced
+        print("\r" + PlainText.padded(fitting, width));
+        width = fitting.length();
     }
 
     /** Replaces the text on a terminal; otherwise prints it as a line of its own. */

@@ -278,7 +278,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             LiveSession session, ParseResult reading, InputFile file, MessageFile<M> messages, LiveObserver observer) {
         Scenario scenario = reading.orThrow();
         try (Interruption interruption = new Interruption(console)) {
-            TraceSink narration = files.isJson() ? event -> {} : new Narration(scenario, console.out());
+            TraceSink narration = files.isJson() ? event -> {} : new Narration(scenario, console);
             long begun = console.clock().read();
             RunResult result = OfflineRun.of(
                     scenario, main(reading).addresses().get(0), messages, interruption, observer, narration);

@@ -170,13 +170,13 @@ final class LiveSession {
             observer.note().ifPresent(console::report);
             return;
         }
-        PlainText text = new PlainText();
+        PlainText text = new PlainText(console.screen().width());
         text.line("LIVE " + plan.name() + ", seed " + run.scenario().seed());
         listening.forEach((node, address) -> text.line("  " + node + " at " + address));
         text.paragraph("note", note.or(observer::note).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
-        Narration narration = new Narration(run.scenario(), console.out()).before(progress::clear);
+        Narration narration = new Narration(run.scenario(), console).before(progress::clear);
         run.listener(event -> {
             narration.on(event);
             console.out().flush();

@@ -94,7 +94,7 @@ public final class ReportOptions {
 
     /** Prints a report to standard output. */
     public void print(Console console, Document report) {
-        console.out().print(json ? JsonPrinter.print(report) : TextPrinter.print(report));
+        console.out().print(json ? JsonPrinter.print(report) : console.text(report));
     }
 
     /** Writes the requested files. */

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.record;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
@@ -20,11 +21,38 @@ import java.util.function.Predicate;
  * @param digest the stored digest; empty for a truncated recording
  * @param stored the stored results; a recording has none
  * @param again the run of this build
+ * @param isOfThisBuild whether the very same code has stored it
  */
-public record Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again) {
+public record Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again, boolean isOfThisBuild) {
+
+    /** A stored run whose build is another one, or unknown. */
+    Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again) {
+        this(origin, digest, stored, again, false);
+    }
+
+    private boolean isNondeterministic() {
+        return isOfThisBuild
+                && !digest.equals(again.digest())
+                && origin.causes(again.scenario()).isEmpty();
+    }
+
+    /** Why the runs differ, and what to do about it. */
+    Answer answer() {
+        if (!isNondeterministic()) {
+            return Answer.of("This build does not repeat the stored run: " + why() + ".", "It is reproduced by " + origin + ".");
+        }
+        return Answer.of(
+                "The algorithm is not deterministic: the build that wrote this record cannot repeat it.",
+                Repetition.firstDifference(again.scenario()).orElse(""),
+                "The usual causes are random numbers or clocks that do not come from the Context, static fields, threads, and the"
+                        + " order of a HashSet or Set.of. In a Python program, it is native code that draws random numbers.");
+    }
 
     /** Why the runs differ, as far as that is known. */
     public String why() {
+        if (isNondeterministic()) {
+            return "the algorithm is not deterministic";
+        }
         ImmutableList<String> causes = origin.causes(again.scenario());
         boolean differsInResultsOnly = stored.isPresent() && digest.equals(again.digest());
         return causes.isEmpty() || differsInResultsOnly
@@ -34,15 +62,15 @@ public record Divergence(Origin origin, String digest, Optional<Results> stored,
 
     /** A warning for commands that show the events of {@link #again} in place of the stored ones. */
     public String warning(String name) {
-        return "'" + name + "' cannot be repeated bit for bit (" + why() + "): its events are those of a new run;"
-                + " the stored run is reproduced by " + origin;
+        return "'" + name + "' cannot be repeated bit for bit (" + why() + "): its events are those of a new run"
+                + (isNondeterministic() ? "" : "; the stored run is reproduced by " + origin);
     }
 
     /** The reason, and verdict, checks, faults and metrics side by side. */
     ImmutableList<Section> sections() {
         Results now = Results.of(again);
         return ImmutableList.of(
-                Facts.of("", "", Facts.fact("why", why()), new Facts.Fact("reproducedBy", "reproduced by", origin)),
+                Facts.of("", "", Facts.fact("why", why()), new Facts.Fact("reproducedBy", isNondeterministic() ? "" : "reproduced by", origin)),
                 table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
                 table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
                 table(now, "comparedFaults", "Faults", key -> isCompared(key, Results.FAULTS)),

@@ -170,7 +170,7 @@ public record RecordedRun(
 
     /** This record beside a run that differs from it. */
     Divergence beside(RunResult again) {
-        return new Divergence(stored.origin(), record.digest(), Optional.of(stored.results()), again);
+        return new Divergence(stored.origin(), record.digest(), Optional.of(stored.results()), again, isOfThisBuild());
     }
 
     /** The current version and, if different, the version that wrote a file. */

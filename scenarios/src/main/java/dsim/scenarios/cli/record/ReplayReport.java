@@ -73,7 +73,13 @@ public final class ReplayReport {
                 name + ": the replay differs from the record",
                 Status.DIVERGED,
                 summary,
-                ImmutableList.copyOf(sections),
+                ImmutableList.<Section>builder()
+                        .addAll(sections)
+                        .add(divergence.answer()
+                                .showing(sections.stream()
+                                        .filter(Listing.class::isInstance)
+                                        .toArray(Section[]::new)))
+                        .build(),
                 Optional.of(divergence.metrics()),
                 ImmutableList.of());
     }

@@ -1,0 +1,14 @@
+package dsim.reports.print;
+
+/**
+ * How a document is printed as text.
+ *
+ * @param width the greatest number of characters in a line, except in commands
+ * @param isBrief whether only the short form is printed; see {@link dsim.document.Answer}
+ * @param hasColour whether verdicts are coloured by ANSI escape sequences
+ */
+public record TextStyle(int width, boolean isBrief, boolean hasColour) {
+
+    /** The whole report, for a file or a pipe. */
+    public static final TextStyle FILE = new TextStyle(PlainText.WIDTH, false, false);
+}

@@ -1,0 +1,126 @@
+package dsim.scenarios.run;
+
+import dsim.check.ClientRequest;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.MetricDefinition;
+import dsim.check.Verdict;
+import dsim.document.Answer;
+import dsim.document.Facts;
+import dsim.document.Facts.Fact;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.reports.print.PlainText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The answer of a run: what happened, what the algorithms say about it, and why it failed. */
+final class RunAnswer {
+
+    private static final int MOMENTS_MAX = 8;
+    private static final int FAILURES_MAX = 3;
+    private static final int TYPES_MAX = 3;
+    private static final int METRICS_MAX = 4;
+
+    private final RunResult result;
+    private final RunStory story;
+
+    RunAnswer(RunResult result) {
+        this.result = result;
+        this.story = new RunStory(result);
+    }
+
+    /**
+     * The answer.
+     *
+     * @param own the answers of the run's algorithms; without one, their metrics and messages take its place
+     */
+    Answer with(Answer own) {
+        ImmutableList.Builder<Section> evidence = ImmutableList.builder();
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        evidence.add(moments()).addAll(own.evidence());
+        sentences.addAll(story.successions()).addAll(own.sentences());
+        if (own.sentences().isEmpty()) {
+            evidence.add(metrics());
+            sentences.add(messages());
+        }
+        if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
+            sentences.add("Of the clients' requests, " + result.requests(ClientRequest.Outcome.DONE) + " are done, "
+                    + result.requests(ClientRequest.Outcome.REFUSED) + " refused and "
+                    + result.requests(ClientRequest.Outcome.UNANSWERED) + " unanswered.");
+        }
+        result.verdicts().stream()
+                .filter(verdict -> !verdict.holds())
+                .limit(FAILURES_MAX)
+                .forEach(verdict -> sentences.add(failure(verdict)));
+        return new Answer(sentences.build(), evidence.build());
+    }
+
+    /** Of a long story, its beginning and its end. */
+    private Facts moments() {
+        int width = story.time(result.virtualNanos()).length();
+        Map<String, String> byTime = new LinkedHashMap<>();
+        story.moments().forEach((nanos, words) -> byTime.merge(story.time(nanos), words, RunStory::both));
+        List<Fact> lines = new ArrayList<>();
+        byTime.forEach((time, words) -> lines.add(new Fact("", PlainText.rightAligned(time, width), words)));
+        if (lines.size() > MOMENTS_MAX) {
+            List<Fact> middle = lines.subList(MOMENTS_MAX / 2, lines.size() - (MOMENTS_MAX / 2 - 1));
+            Fact gap = new Fact("", PlainText.rightAligned("...", width), middle.size() + " more events");
+            middle.clear();
+            middle.add(gap);
+        }
+        return new Facts("", "", ImmutableList.copyOf(lines));
+    }
+
+    private Facts metrics() {
+        ImmutableList.Builder<Fact> facts = ImmutableList.builder();
+        result.scenario().algorithms().stream()
+                .flatMap(algorithm -> algorithm.metrics().stream())
+                .filter(this::hasValue)
+                .limit(METRICS_MAX)
+                .forEach(metric -> facts.add(new Fact("", metric.name(), value(metric) + " (" + metric.doc() + ")")));
+        return new Facts("", "", facts.build());
+    }
+
+    private boolean hasValue(MetricDefinition metric) {
+        Measured measured = result.metrics().get(metric.name());
+        return measured != null && measured.samples() > 0 && measured.value().isPresent();
+    }
+
+    private String value(MetricDefinition metric) {
+        return (Numbers.significant(count(metric.name()), 6) + " " + metric.unit().symbol()).strip();
+    }
+
+    private String messages() {
+        long sent = (long) count("messages.sent");
+        long dropped = (long) count("messages.dropped");
+        if (sent == 0) {
+            return "The nodes send no message.";
+        }
+        Measured types = result.metrics().get("messages.by-type");
+        Map<String, Double> counts = types == null ? ImmutableMap.of() : types.parts();
+        String most = counts.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(TYPES_MAX)
+                .map(type -> Numbers.grouped(type.getValue(), 0) + "\u00a0" + type.getKey())
+                .collect(Collectors.joining(", "));
+        return "The nodes send " + Numbers.counted(sent, "message") + " (" + most
+                + (counts.size() > TYPES_MAX ? " and others" : "") + ")"
+                + (dropped == 0 ? "." : "; " + Numbers.grouped(dropped) + (dropped == 1 ? " is" : " are") + " lost.");
+    }
+
+    private double count(String metric) {
+        Measured measured = result.metrics().get(metric);
+        return measured == null ? 0 : measured.value().orElse(0);
+    }
+
+    private String failure(Verdict verdict) {
+        String cause = RunReport.explanation(verdict).strip();
+        return "The check '" + verdict.name() + "' fails at " + story.time(verdict.atNanos()) + ": " + cause
+                + (cause.endsWith(".") ? "" : ".");
+    }
+}

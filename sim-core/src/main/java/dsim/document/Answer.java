@@ -1,0 +1,50 @@
+package dsim.document;
+
+import com.google.common.collect.ImmutableList;
+import java.util.Arrays;
+
+/**
+ * What a reader wants to know from a report. Every format has its sentences. The short form for a terminal consists of the title, the
+ * answer, the warnings and the verdict; a report without an answer has no short form.
+ *
+ * @param sentences plain and complete, each with its full stop; in JSON the list {@code answer}
+ * @param evidence the few lines that the short form shows above the sentences, in place of all other sections
+ */
+public record Answer(ImmutableList<String> sentences, ImmutableList<Section> evidence) implements Section {
+
+    /** An answer without evidence. Empty sentences are left out. */
+    public static Answer of(String... sentences) {
+        return new Answer(
+                Arrays.stream(sentences).filter(each -> !each.isEmpty()).collect(ImmutableList.toImmutableList()),
+                ImmutableList.of());
+    }
+
+    /** The answers among some sections, as one. */
+    public static Answer in(Iterable<? extends Section> sections) {
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        ImmutableList.Builder<Section> evidence = ImmutableList.builder();
+        for (Section section : sections) {
+            if (section instanceof Answer answer) {
+                sentences.addAll(answer.sentences);
+                evidence.addAll(answer.evidence);
+            }
+        }
+        return new Answer(sentences.build(), evidence.build());
+    }
+
+    /** This answer with further evidence. */
+    public Answer showing(Section... more) {
+        return new Answer(
+                sentences, ImmutableList.<Section>builder().addAll(evidence).add(more).build());
+    }
+
+    @Override
+    public String key() {
+        return "";
+    }
+
+    @Override
+    public String title() {
+        return "";
+    }
+}
