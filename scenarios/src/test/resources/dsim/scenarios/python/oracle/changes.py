@@ -31,7 +31,7 @@ with open("log") as first, open("log") as second:
 
 holder = sqlite3.Connection("one.db", isolation_level=None, check_same_thread=False)
 holder.executescript("pragma journal_mode=wal; create table t(x); begin immediate")
-shared = sqlite3.connect("file:one.db", 30, uri=True, isolation_level=None, check_same_thread=False)
+shared = sqlite3.connect("file:one.db", timeout=30, uri=True, isolation_level=None, check_same_thread=False)
 writers = [threading.Thread(target=shared.execute, args=["insert into t values (1)"]) for _ in range(2)]
 for thread in (*writers, threading.Timer(0.05, holder.execute, ["commit"])):
     thread.start()

@@ -111,6 +111,9 @@ def stabilize(cls: Any) -> Any:
 def _stabilize_module(module: Any) -> None:
     for value in vars(module).values():
         if isinstance(value, type) and value.__module__ == module.__name__ and not issubclass(value, BaseException):
+            for name in _visible_classes.keys() - vars(value).keys():
+                setattr(value, name, None)  # a class that is older than the replacements finds them only after a change
+                delattr(value, name)
             stabilize(value)
 
 

@@ -182,15 +182,14 @@ def join_all() -> None:
 def install() -> None:
     global _threading
     hide("_queue")
-    register_at_fork = os.register_at_fork
-    replace(os, register_at_fork=lambda **_hooks: None)  # `forget_others` takes the place of the module's own hook
     _threading = importlib.import_module("threading")
-    replace(os, register_at_fork=register_at_fork)
+    _threading._after_fork.__code__ = (lambda: None).__code__  # it stays registered; `forget_others` takes its place
     replace(_threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, excepthook=lambda _arguments: None)
     replace(_threading, local=importlib.import_module("_threading_local").local, _shutdown=join_all)
     replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
     replace(_thread, allocate_lock=Lock, allocate=Lock, start_new_thread=start_daemon, start_new=start_daemon)
     replace(_thread, LockType=Lock, RLock=_threading._PyRLock, _local=_threading.local, _count=lambda: len(_idents) - 1)
+    replace(_threading._PyRLock, __module__="_thread")  # trio insists on it
     replace(functools, RLock=_threading._PyRLock)  # `cached_property` holds one while the program computes
     replace(os, sched_yield=lambda: time.sleep(0))
     if hasattr(_thread, "lock"):
