@@ -185,6 +185,7 @@ def install() -> None:
     _threading = importlib.import_module("threading")
     _threading._after_fork.__code__ = (lambda: None).__code__  # it stays registered; `forget_others` takes its place
     replace(_threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, excepthook=lambda _arguments: None)
+    replace(_threading, _time=time.monotonic)  # from 3.14 on, the module is loaded before the clock is replaced
     replace(_threading, local=importlib.import_module("_threading_local").local, _shutdown=join_all)
     replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
     replace(_thread, allocate_lock=Lock, allocate=Lock, start_new_thread=start_daemon, start_new=start_daemon)
