@@ -19,8 +19,10 @@ import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -88,6 +90,10 @@ public final class Shrinker {
     private final Consumer<String> progress;
     private final Failure wanted;
     private final boolean needsFaults;
+
+    /** The texts of the candidates that did not fail alike. Later rounds propose many of them again. */
+    private final Set<String> rejected = new HashSet<>();
+
     private Failing best;
     private int runs;
 
@@ -156,7 +162,8 @@ public final class Shrinker {
 
     /** Runs a candidate, and keeps it if it fails alike. */
     private boolean fails(ScenarioDraft candidate) {
-        Optional<Scenario> scenario = isOver.getAsBoolean() ? Optional.empty() : candidate.compile();
+        boolean isSkipped = isOver.getAsBoolean() || rejected.contains(candidate.text());
+        Optional<Scenario> scenario = isSkipped ? Optional.empty() : candidate.compile();
         if (scenario.isEmpty()) {
             return false;
         }
@@ -164,7 +171,8 @@ public final class Shrinker {
         RunResult result = ScenarioRun.of(scenario.get(), events);
         Optional<Failure> same =
                 wanted.in(result).filter(failure -> !needsFaults || !failsWithoutFaults(scenario.get()));
-        same.ifPresent(failure -> best = new Failing(candidate, result, failure));
+        same.ifPresentOrElse(
+                failure -> best = new Failing(candidate, result, failure), () -> rejected.add(candidate.text()));
         progress.accept(Numbers.counted(best.nodes().size(), "node") + ", "
                 + Numbers.counted(best.draft().list(FAULTS).size(), "fault") + ", "
                 + Numbers.counted(best.draft().list(WORKLOAD).size(), "action") + " after "
