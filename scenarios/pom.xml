@@ -307,8 +307,8 @@
         </executions>
       </plugin>
       <!--
-        simulator-for-browsers: compiles the simulator for reports that run. The phase is the first one behind `compile`, so that
-        `mvn -q` neither does this nor loads TeaVM.
+        simulator-for-browsers: compiles the simulator for reports that run. Only `package` does this and loads TeaVM, and
+        PageCompiler keeps its last result while the classes that TeaVM has read stay the same.
 
         class-archive: the launcher's archive of parsed classes (class data sharing) halves the start-up time. Some commands list
         the classes that they load; the launcher's first call writes them. On a Java without such archives, the launcher works without.
@@ -338,7 +338,7 @@
         <executions>
           <execution>
             <id>simulator-for-browsers</id>
-            <phase>process-classes</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>

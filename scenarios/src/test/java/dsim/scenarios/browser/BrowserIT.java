@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of the compiled simulator in browsers. Skipped where a browser is missing, or the compiled simulator. */
 @Tag("proof")
+@Tag("packaged")
 class BrowserIT {
 
     private static final List<String> CHROMIUM =
@@ -57,55 +58,56 @@ class BrowserIT {
      * message there, and posts the digest. At last crashes the sender of a message and loses another one: both must stay in view.
      */
     private static final String PAGE = """
-            <!DOCTYPE html><meta charset="utf-8"><script src="runtime.js"></script><iframe src="/report"></iframe><script>
-            const post = text => fetch('/result', {method: 'POST', body: text});
-            const bytes = async path => new Uint8Array(await (await fetch(path)).arrayBuffer());
-            async function run({files, scenarios}) {
-              const {exports} = await TeaVM.wasmGC.load(await bytes('dsim.wasm'),
-                  {installImports: imports => imports.dsim = {progress() {}}});
-              Object.getOwnPropertyNames(exports).filter(name => name.startsWith('provider')).forEach(name => exports[name]());
-              for (const file of files) {
-                let content = '';
-                for (const each of await bytes('/' + file)) content += String.fromCharCode(each);
-                exports.addFile(file, content);
-              }
-              for (const [name, text] of Object.entries(scenarios)) {
-                const run = JSON.parse(exports.run(name, text).split('\\n', 1)[0]);
-                await post(`${name} ${run.digest} ${run.outcome} ${run.error || ''}`.trim());
-              }
-            }
-            async function changeReport() {
-              const report = document.querySelector('iframe').contentDocument;
-              const says = async pattern => {
-                while (!pattern.test(report.querySelector('.says').textContent)) await new Promise(next => setTimeout(next, 50));
-              };
-              await says(/^Click a message/);
-              report.querySelector('[name=fault]').value = '{lose: p1->p2 Election#1}';
-              report.querySelector('form').requestSubmit();
-              await says(/differ|problem|failed/);
-              await post('changed ' + report.body.textContent.match(/digest\\s*([0-9a-f]{32})/)[1]);
-              const diagram = report.defaultView.diagrams[0];
-              const button = text => [...report.querySelectorAll('button')].find(each => each.textContent.startsWith(text));
-              for (const action of ['Crash', 'Lose']) {
-                let event = diagram.size() >> 1;
-                do diagram.select(event++); while (!/ sends /.test(diagram.visible().selected) || !button(action));
-                const message = diagram.visible().selected.split(' sends ')[1];
-                report.querySelector('.says').textContent = '';
-                button(action).click();
-                await says(/differ|problem|failed/);
-                await post(`${action}: in view ${diagram.visible().messages.includes(message)}`);
-              }
-            }
-            onload = async () => {
-              try {
-                await run(await (await fetch('/playground')).json());
-                await changeReport();
-              } catch (error) {
-                await post('failed: ' + error);
-              }
-              await post('end');
-            };
-            </script>""";
+        <!DOCTYPE html><meta charset="utf-8"><script src="runtime.js"></script><iframe src="/report"></iframe><script>
+        const post = text => fetch('/result', {method: 'POST', body: text});
+        const bytes = async path => new Uint8Array(await (await fetch(path)).arrayBuffer());
+        async function run({files, scenarios}) {
+          const {exports} = await TeaVM.wasmGC.load(await bytes('dsim.wasm'),
+              {installImports: imports => imports.dsim = {progress() {}}});
+          Object.getOwnPropertyNames(exports).filter(name => name.startsWith('provider')).forEach(name => exports[name]());
+          for (const file of files) {
+            let content = '';
+            for (const each of await bytes('/' + file)) content += String.fromCharCode(each);
+            exports.addFile(file, content);
+          }
+          for (const [name, text] of Object.entries(scenarios)) {
+            const run = JSON.parse(exports.run(name, text).split('\\n', 1)[0]);
+            await post(`${name} ${run.digest} ${run.outcome} ${run.error || ''}`.trim());
+          }
+        }
+        async function changeReport() {
+          const report = document.querySelector('iframe').contentDocument;
+          const says = async pattern => {
+            while (!pattern.test(report.querySelector('.says').textContent)) await new Promise(next => setTimeout(next, 50));
+          };
+          await says(/^Click a message/);
+          report.querySelector('[name=fault]').value = '{lose: p1->p2 Election#1}';
+          report.querySelector('form').requestSubmit();
+          await says(/differ|problem|failed/);
+          await post('changed ' + report.body.textContent.match(/digest\\s*([0-9a-f]{32})/)[1]);
+          const diagram = report.defaultView.diagrams[0];
+          const button = text => [...report.querySelectorAll('button')].find(each => each.textContent.startsWith(text));
+          for (const action of ['Crash', 'Lose']) {
+            let event = diagram.size() >> 1;
+            do diagram.select(event++); while (!/ sends /.test(diagram.visible().selected) || !button(action));
+            const message = diagram.visible().selected.split(' sends ')[1];
+            report.querySelector('.says').textContent = '';
+            button(action).click();
+            await says(/differ|problem|failed/);
+            await post(`${action}: in view ${diagram.visible().messages.includes(message)}`);
+          }
+        }
+        onload = async () => {
+          try {
+            await run(await (await fetch('/playground')).json());
+            await changeReport();
+          } catch (error) {
+            await post('failed: ' + error);
+          }
+          await post('end');
+        };
+        </script>\
+        """;
 
     private static final String REPORT = "bully-leader-crash";
 

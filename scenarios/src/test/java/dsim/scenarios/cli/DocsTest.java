@@ -25,6 +25,7 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,25 @@ class DocsTest {
                 Files.writeString(directory.resolve(file.group(1)), block.text());
             }
         }
+    }
+
+    static List<Page> pagesForBrowsers() throws IOException {
+        return Page.all().stream()
+                .filter(page -> page.text()
+                        .lines()
+                        .map(LINE::matcher)
+                        .anyMatch(line -> line.matches()
+                                && IN_BROWSER.matcher(line.group(1)).matches()))
+                .toList();
+    }
+
+    /** Before {@code package}, these commands only have their options checked. */
+    @ParameterizedTest
+    @MethodSource("pagesForBrowsers")
+    @Tag("packaged")
+    @Tag("proof")
+    void showCommandsForBrowsersThatWork(Page page) throws IOException {
+        showCommandsThatWork(page);
     }
 
     private static void assertPrinted(Page page, String sample, String printed) {

@@ -1,6 +1,9 @@
 package dsim.scenarios.browser.compiler;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
@@ -10,16 +13,13 @@ import dsim.scenarios.browser.LivePage;
 import dsim.scenarios.browser.PageSimulator;
 import dsim.scenarios.browser.jdk.GeneratedTypes;
 import dsim.scenarios.browser.jdk.TypeTable;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
 import java.net.URL;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.AnnotationVisitor;
@@ -44,7 +45,10 @@ import org.objectweb.asm.commons.Method;
 public final class PageCompiler {
 
     private static final String PAGE = "dsim/scenarios/browser/";
+    private static final String RESULT = "dsim.wasm";
     private static final String RUNTIME = "org/teavm/backend/wasm/wasm-gc-runtime.min.js";
+
+    private static final boolean IS_DEBUG = Boolean.getBoolean("dsim.debug");
 
     private static final String INSTANT = ClassRewriter.INSTANT + ".class";
 
@@ -54,8 +58,14 @@ public final class PageCompiler {
     private final ClassLoader loader = PageCompiler.class.getClassLoader();
     private final Path classes;
 
-    private PageCompiler(Path classes) {
+    /** The class files that the result depends on, by their names on the class path. */
+    private final Set<String> inputs = new TreeSet<>();
+
+    private PageCompiler(Path classes) throws IOException {
         this.classes = classes;
+        if (Files.exists(classes)) {
+            MoreFiles.deleteRecursively(classes, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
     }
 
     /**
@@ -65,24 +75,14 @@ public final class PageCompiler {
      *     algorithms' classes
      */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
-        Path index = Path.of(arguments[0], LivePage.INDEX);
-        if (isUpToDate(index)) {
-            return;
-        }
         Path target = Files.createDirectories(Path.of(arguments[0], PAGE));
-        try (DirectoryStream<Path> earlier = Files.newDirectoryStream(target, "{*.wasm,simulators.txt}")) {
-            for (Path file : earlier) {
-                Files.delete(file);
-            }
-        }
+        Path index = Path.of(arguments[0], LivePage.INDEX);
+        Files.deleteIfExists(index); // a step that fails leaves no earlier simulator in use
         Path work = Path.of(arguments[1]);
-        if (Files.exists(work)) {
-            MoreFiles.deleteRecursively(work, RecursiveDeleteOption.ALLOW_INSECURE);
-        }
         PageCompiler compiler = new PageCompiler(work.resolve("classes"));
         List<String> lines = compiler.generate(arguments[2]);
-        compiler.compile(work);
-        Files.copy(work.resolve("dsim.wasm"), target.resolve("dsim.wasm"), StandardCopyOption.REPLACE_EXISTING);
+        compiler.compileIfChanged(work);
+        Files.copy(work.resolve(RESULT), target.resolve(RESULT), StandardCopyOption.REPLACE_EXISTING);
         try (InputStream runtime = Objects.requireNonNull(compiler.loader.getResourceAsStream(RUNTIME))) {
             Files.copy(runtime, target.resolve("runtime.js"), StandardCopyOption.REPLACE_EXISTING);
         }
@@ -142,32 +142,55 @@ public final class PageCompiler {
                 .toList();
     }
 
-    /** Whether the result is newer than all jars and classes. */
-    private static boolean isUpToDate(Path result) throws IOException {
-        if (!Files.exists(result)) {
-            return false;
+    /**
+     * Compiles, unless the last result came from the same bytes. TeaVM reads only the classes that a run can reach, so a change to
+     * a command, for example, needs no compilation.
+     */
+    private void compileIfChanged(Path work) throws IOException, ReflectiveOperationException {
+        Path names = work.resolve("inputs.txt");
+        Path stamp = work.resolve("inputs.sha256");
+        ClassPath.from(loader).getResources().stream()
+                .map(ClassPath.ResourceInfo::getResourceName)
+                .filter(name -> name.startsWith(PAGE) && name.endsWith(".class"))
+                .forEach(inputs::add);
+        String generated = generatedHash();
+        if (Files.exists(stamp)
+                && Files.exists(work.resolve(RESULT))
+                && Files.readString(stamp).equals(generated + hash(Sets.union(inputs, lines(names))))) {
+            return;
         }
-        FileTime made = Files.getLastModifiedTime(result);
-        for (Path entry : classPath().toList()) {
-            try (Stream<Path> files = Files.walk(entry)) {
-                for (Path file : files.filter(each -> each.toString().matches(".*\\.(class|jar)"))
-                        .toList()) {
-                    if (Files.getLastModifiedTime(file).compareTo(made) > 0) {
-                        return false;
-                    }
-                }
+        Files.deleteIfExists(stamp);
+        compile(work);
+        Files.write(names, inputs);
+        Files.writeString(stamp, generated + hash(inputs));
+    }
+
+    private static Set<String> lines(Path file) throws IOException {
+        return new TreeSet<>(Files.readAllLines(file));
+    }
+
+    private String generatedHash() throws IOException {
+        Hasher hasher = Hashing.sha256().newHasher();
+        try (Stream<Path> files = Files.walk(classes)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                hasher.putBytes(Files.readAllBytes(file));
             }
         }
-        return true;
+        return hasher.hash().toString();
+    }
+
+    /** The hash of some files on the class path, and of the settings. The address of TeaVM's runtime names its version. */
+    private String hash(Set<String> names) throws IOException {
+        Hasher hasher = Hashing.sha256().newHasher();
+        hasher.putBoolean(IS_DEBUG).putUnencodedChars(String.valueOf(loader.getResource(RUNTIME)));
+        for (String name : new TreeSet<>(names)) {
+            URL file = loader.getResource(name);
+            hasher.putUnencodedChars(name).putBytes(file == null ? new byte[0] : Resources.toByteArray(file));
+        }
+        return hasher.hash().toString();
     }
 
     // ---- classes
-
-    private static Stream<Path> classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(Path::of)
-                .filter(Files::exists);
-    }
 
     /** The class {@code Exports}: the progress, and the functions for the page. */
     private static byte[] exports(List<Class<?>> providers) {
@@ -234,11 +257,14 @@ public final class PageCompiler {
         Object tool =
                 Class.forName("org.teavm.tooling.TeaVMTool").getConstructor().newInstance();
         set(tool, "setTargetDirectory", work.toFile());
-        set(tool, "setTargetFileName", "dsim.wasm");
+        set(tool, "setTargetFileName", RESULT);
         set(tool, "setTargetType", constant("org.teavm.tooling.TeaVMTargetType", "WEBASSEMBLY_GC"));
-        set(tool, "setOptimizationLevel", constant("org.teavm.vm.TeaVMOptimizationLevel", "ADVANCED"));
+        set(
+                tool,
+                "setOptimizationLevel",
+                constant("org.teavm.vm.TeaVMOptimizationLevel", System.getProperty("lvl", "ADVANCED")));
         set(tool, "setStrict", true); // else array bounds are not checked
-        set(tool, "setObfuscated", !Boolean.getBoolean("dsim.debug"));
+        set(tool, "setObfuscated", !IS_DEBUG);
         set(tool, "setMainClass", PAGE.replace('/', '.') + "Exports");
         set(tool, "setClassLoader", new Rewritten());
         tool.getClass().getMethod("generate").invoke(tool);
@@ -269,6 +295,7 @@ public final class PageCompiler {
                 if (original == null || original.getProtocol().equals("jrt")) {
                     return Collections.emptyEnumeration();
                 }
+                inputs.add(name);
                 write(name, rewriter.rewrite(Resources.toByteArray(original)));
             }
             return Collections.enumeration(List.of(file.toUri().toURL()));
