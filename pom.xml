@@ -38,8 +38,6 @@
     <excluded.tests>proof</excluded.tests>
     <seeds.percent>20</seeds.percent>
 
-    <!-- The phase of Error Prone, in modules where it runs: .mvn/analysis and scenarios/spark. -->
-    <analysis.phase>none</analysis.phase>
     <!--
       Off, each with its reason: the engine packs enums into ints on purpose; published coefficients stand in
       full; what cannot be is an AssertionError here; deprecated methods name their replacement in words;
@@ -52,15 +50,15 @@
     <commons-math.version>3.6.1</commons-math.version>
     <netty.version>4.2.20.Final</netty.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <nanojson.version>1.10</nanojson.version>
-    <jimfs.version>1.3.1</jimfs.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.1.8</jackson.version>
     <snakeyaml-engine.version>3.1.1</snakeyaml-engine.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <teavm.version>0.16.0</teavm.version>
 
     <junit.version>6.1.3</junit.version>
@@ -132,7 +130,7 @@
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
+        <artifactId>netty-transport</artifactId>
         <version>${netty.version}</version>
       </dependency>
       <dependency>
@@ -266,6 +264,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
@@ -364,44 +367,7 @@
           </compilerArgs>
         </configuration>
         <executions>
-          <!--
-            Error Prone and NullAway take most of a compilation, so they run in `mvn verify` only, as a second one of all
-            modules (.mvn/analysis) that stops before it writes classes. Without classes Maven never finds it up to date. The
-            goal is testCompile because compile would replace the module's jar by this output directory.
-          -->
-          <execution>
-            <id>analysis</id>
-            <phase>${analysis.phase}</phase>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
-            <configuration>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
-              </compileSourceRoots>
-              <outputDirectory>${project.build.directory}/analysis</outputDirectory>
-              <generatedTestSourcesDirectory>${project.build.directory}/analysis</generatedTestSourcesDirectory>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dsim ${error-prone.off}</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-          <!-- The same without NullAway for tests, except those in .mvn/analysis/unchecked-tests.txt. That list only shrinks. -->
+          <!-- Error Prone for tests, except those in .mvn/analysis/unchecked-tests.txt. That list only shrinks. -->
           <execution>
             <id>test-analysis</id>
             <phase>verify</phase>
@@ -589,7 +555,7 @@
         <seeds.percent>100</seeds.percent>
       </properties>
     </profile>
-    <!-- Sweeps on a cluster need a jar of its own, and 120 MB of Apache Spark. -->
+    <!-- Downloads 120 MB of Apache Spark, and tests sweeps on a cluster. -->
     <profile>
       <id>spark</id>
       <modules>

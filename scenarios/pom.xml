@@ -156,6 +156,29 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+          <!-- Classes of libraries that nothing refers to are left out, unless a filter includes them. -->
+          <minimizeJar>true</minimizeJar>
+          <extraJars>
+            <extraJar>${project.build.directory}/dsim-notices.jar</extraJar>
+          </extraJars>
+          <filters>
+            <filter>
+              <artifact>dsim:*</artifact>
+              <includes>
+                <include>**</include>
+              </includes>
+            </filter>
+            <!-- Tables and messages of algorithms that are left out, and variants for other versions of Java. -->
+            <filter>
+              <artifact>org.bouncycastle:*</artifact>
+              <excludes>
+                <exclude>%regex[(?!org/bouncycastle/.*[.]class).*]</exclude>
+              </excludes>
+            </filter>
+          </filters>
+        </configuration>
         <executions>
           <execution>
             <id>executable</id>
@@ -165,11 +188,31 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/dsim.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <filters>
+              <filters combine.children="append">
+                <!-- The algorithms of users run with this jar, and may use these libraries. -->
+                <filter>
+                  <artifact>com.google.*:*</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.j*:*</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.commons:*</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
+                    <exclude>META-INF/*LICENSE*</exclude>
+                    <exclude>META-INF/*NOTICE*</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.DSA</exclude>
@@ -188,12 +231,6 @@
                   </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/NOTICE</resource>
-                </transformer>
               </transformers>
             </configuration>
           </execution>
@@ -206,8 +243,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/dsim-library.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <extraJars>
+              <extraJars combine.children="append">
                 <extraJar>${project.build.directory}/dsim-junit.jar</extraJar>
               </extraJars>
               <artifactSet>
@@ -215,12 +251,12 @@
                   <exclude>com.google.*</exclude>
                 </excludes>
               </artifactSet>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>module-info.class</exclude>
-                    <exclude>%regex[META-INF/(?!services/dsim).*]</exclude>
+                    <exclude>%regex[META-INF/(?!services/dsim|dsim/).*]</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -252,10 +288,6 @@
                 <relocation>
                   <pattern>org.bouncycastle.</pattern>
                   <shadedPattern>dsim.shaded.org.bouncycastle.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.grack.</pattern>
-                  <shadedPattern>dsim.shaded.com.grack.</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.jgrapht.</pattern>
@@ -405,8 +437,25 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.8.0</version>
+        <configuration>
+          <attach>false</attach>
+        </configuration>
         <executions>
+          <!-- The licences, which go into both jars, and the sources, which `dsim new` gives to an IDE. -->
+          <execution>
+            <id>parts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/assembly/notices.xml</descriptor>
+                <descriptor>src/main/assembly/sources.xml</descriptor>
+              </descriptors>
+              <finalName>dsim</finalName>
+            </configuration>
+          </execution>
           <execution>
             <id>release</id>
             <phase>package</phase>
@@ -415,11 +464,10 @@
             </goals>
             <configuration>
               <descriptors>
-                <descriptor>src/main/release/assembly.xml</descriptor>
+                <descriptor>src/main/assembly/release.xml</descriptor>
               </descriptors>
               <finalName>dsim-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
               <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>

@@ -16,10 +16,6 @@
   <name>analysis</name>
   <description>Checks the sources of all modules with Error Prone.</description>
 
-  <properties>
-    <analysis.phase>verify</analysis.phase>
-  </properties>
-
   <dependencies>
     <!-- So this module is built beside "scenarios", while that compiles the simulator for browsers on one processor. -->
     <dependency>
@@ -55,10 +51,19 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
+          <!--
+            Error Prone and NullAway take most of a compilation, so they run in `mvn verify` only, as a second one of all
+            modules that stops before it writes classes. Without classes Maven never finds it up to date. The
+            goal is testCompile because compile would replace the module's jar by this output directory.
+          -->
           <execution>
             <id>analysis</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
             <configuration>
-              <compileSourceRoots combine.self="override">
+              <compileSourceRoots>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/sim-core/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/sim-core/src/compat/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/reports/src/main/java</compileSourceRoot>
@@ -67,6 +72,26 @@
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/src/compat/java</compileSourceRoot>
               </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/analysis</outputDirectory>
+              <generatedTestSourcesDirectory>${project.build.directory}/analysis</generatedTestSourcesDirectory>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dsim ${error-prone.off}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>

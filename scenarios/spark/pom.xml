@@ -13,10 +13,9 @@
 
   <artifactId>spark</artifactId>
   <name>spark</name>
-  <description>Runs on an Apache Spark cluster. Built by the profile "spark" only, since Spark has 120 MB.</description>
+  <description>Downloads Apache Spark, and tests dsim on a cluster. Built by the profile "spark" only, since Spark has 120 MB.</description>
 
   <properties>
-    <analysis.phase>verify</analysis.phase>
     <spark.version>4.2.0</spark.version>
     <!-- That of Spark, in place of dsim's. -->
     <netty.version>4.2.13.Final</netty.version>
@@ -81,7 +80,6 @@
   <build>
     <!-- Beside dsim.jar, which finds it there. -->
     <directory>${project.basedir}/../target/spark</directory>
-    <finalName>dsim-spark</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

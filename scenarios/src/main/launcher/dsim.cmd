@@ -4,12 +4,25 @@ rem JAVA_HOME selects the Java; DSIM_JAVA_OPTS adds options for it, such as -Xmx
 setlocal DisableDelayedExpansion
 set "DSIM_JAR=%~dp0dsim.jar"
 if not exist "%DSIM_JAR%" set "DSIM_JAR=%~dp0..\lib\dsim.jar"
+
 set "DSIM_JAVA="
 for %%j in (java.exe) do set "DSIM_JAVA=%%~$PATH:j"
-if defined JAVA_HOME set "DSIM_JAVA=%JAVA_HOME%\bin\java.exe"
+if not defined JAVA_HOME goto found
+rem The value of JAVA_HOME may have quotes of its own.
+set "DSIM_JAVA=%JAVA_HOME:"=%\bin\java.exe"
+:found
 if not exist "%DSIM_JAVA%" (
     echo dsim: no Java found; install Java 17 or newer, or set JAVA_HOME 1>&2
     exit /b 2
 )
+
+rem The answer is a line such as: openjdk full version "17.0.15+6". Java 8 calls itself 1.8.
+set "DSIM_JAVA_VERSION=17"
+for /f "tokens=2,4 delims=.+- " %%u in ('call "%DSIM_JAVA%" -fullversion 2^>^&1') do if "%%u"=="full" set "DSIM_JAVA_VERSION=%%~v"
+if %DSIM_JAVA_VERSION% LSS 17 (
+    echo dsim: "%DSIM_JAVA%" is older than Java 17; install Java 17 or newer, or set JAVA_HOME 1>&2
+    exit /b 2
+)
+
 "%DSIM_JAVA%" "-Ddsim.program=%~0" %DSIM_JAVA_OPTS% -jar "%DSIM_JAR%" %*
 exit /b %ERRORLEVEL%

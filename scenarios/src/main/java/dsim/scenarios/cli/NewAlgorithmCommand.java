@@ -51,6 +51,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
         }
         Path jar = ProjectRepository.programJar("dsim.jar");
         Path junit = ProjectRepository.programJar("dsim-junit.jar");
+        Path sources = ProjectRepository.programJar("dsim-sources.jar");
         try {
             Path draft = Files.createDirectory(project.resolveSibling("." + name + ".new"));
             try {
@@ -59,6 +60,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
                 ProjectRepository repository = new ProjectRepository(draft.resolve("repository"), "dsim", version);
                 repository.addJar(jar, ".jar");
                 repository.addJar(junit, "-junit.jar");
+                repository.addJar(sources, "-sources.jar");
                 repository.addPom("");
                 Files.move(draft, project);
             } finally {

@@ -34,10 +34,12 @@ final class NewLibraryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Path jar = ProjectRepository.programJar("dsim-library.jar");
+        Path sources = ProjectRepository.programJar("dsim-sources.jar");
         ProjectRepository repository =
                 new ProjectRepository(console.directory().resolve(DIRECTORY), "dsim-library", BuildVersion.number());
         try {
             repository.addJar(jar, ".jar");
+            repository.addJar(sources, "-sources.jar");
             repository.addPom(GUAVA);
         } catch (IOException e) {
             throw new UsageException("'" + DIRECTORY + "' cannot be written: " + IoErrors.of(e));

@@ -2,10 +2,7 @@ package dsim.scenarios.cluster;
 
 import java.io.Serializable;
 
-/**
- * A connection to a cluster of machines. Implementations have a class loader of their own, so that only types of the JDK and of
- * dsim can occur here.
- */
+/** A connection to a cluster of machines. */
 public interface Cluster extends AutoCloseable {
 
     /** Work for one processor. An exception would only make the cluster repeat it: failures are part of the result. */

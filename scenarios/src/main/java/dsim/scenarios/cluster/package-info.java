@@ -1,5 +1,5 @@
 /**
- * Runs on other machines. Knows the cluster only through {@link dsim.scenarios.cluster.Cluster}.
+ * Runs on other machines, by way of Apache Spark.
  *
  * <p>Internal: may change in any release.
  */

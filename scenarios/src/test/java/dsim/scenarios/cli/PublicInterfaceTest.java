@@ -55,7 +55,7 @@ class PublicInterfaceTest {
         ImmutableSet<String> names = publicNames();
         List<String> wrong = new ArrayList<>();
 
-        for (String module : List.of("sim-core", "reports", "algorithms", "scenarios", "scenarios/spark")) {
+        for (String module : List.of("sim-core", "reports", "algorithms", "scenarios")) {
             Path root = Path.of("..", module, "src/main/java");
             for (Path folder : packagesBelow(root)) {
                 String name = root.relativize(folder).toString().replaceAll("[/\\\\]", ".");

@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -89,6 +90,47 @@ class ReleaseArchiveIT {
         assertEquals(
                 List.of(),
                 groups.stream().filter(group -> !notice.contains(group)).toList());
+    }
+
+    @Test
+    void keepsTheLicencesInBothJars() throws IOException {
+        for (String jar : List.of("dsim.jar", "dsim-library.jar")) {
+            List<String> notices = entries(jar, "META-INF/dsim/(NOTICE.txt|notices/[a-z0-9-]+(?=-\\d)).*");
+
+            assertTrue(notices.containsAll(List.of("NOTICE.txt", "notices/commons-math3")), jar + ": " + notices);
+        }
+    }
+
+    @Test
+    void givesNewProjectsTheSources() throws IOException, InterruptedException {
+        String out = sh("dsim new library; dsim new algorithm my-own; find . -name '*-sources.jar'");
+
+        assertEquals(2, out.lines().filter(line -> line.endsWith("-sources.jar")).count(), out);
+        assertEquals(List.of("Actor"), entries("dsim-sources.jar", "dsim/actor/(Actor)\\.java"));
+    }
+
+    /** Both jars leave out the classes of libraries that seem unused. */
+    @Test
+    void hasTheLibrariesForSignaturesSocketsAndFiles() throws IOException, InterruptedException {
+        String library = "java -cp '" + home.resolve("lib/dsim-library.jar") + ":" + home.resolve("lib/dsim.jar")
+                + "' " + Main.class.getName();
+        for (String dsim : List.of("dsim", library)) {
+            String out = sh("""
+                    DSIM run bitcoin-side-branch --set nodes.forger.params.tx=1 --json || test $? = 1
+                    DSIM serve bitcoin --network regtest --port 0 --for 1ms
+                    DSIM live gcd 127.0.0.1:1 || test $? = 4
+                    DSIM measure alpha --sizes 20 --csv alpha.csv
+                    """.replace("DSIM", dsim));
+
+            assertFalse(out.contains("NoClassDefFound") || out.contains("Exception"), out);
+        }
+    }
+
+    @Test
+    void looksForSparkInItsHome() throws IOException, InterruptedException {
+        String out = sh("SPARK_HOME=nowhere dsim sweep bully-leader-crash --seeds 1..2 --on local || test $? = 2");
+
+        assertTrue(out.contains("there is no Spark in nowhere/jars"), out);
     }
 
     @Test

@@ -11,10 +11,10 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cluster.Cluster;
 import dsim.scenarios.cluster.ClusterException;
+import dsim.scenarios.cluster.SparkCluster;
 import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
-import java.lang.reflect.InvocationTargetException;
 import java.net.InetSocketAddress;
 import java.net.MalformedURLException;
 import java.net.Socket;
@@ -24,16 +24,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Connects to an Apache Spark cluster. Spark is not part of the program: its jars are loaded from a directory. */
 final class SparkConnection {
 
     private static final String SCHEME = "spark://";
     private static final String HOME = "SPARK_HOME";
+    private static final String LOG_SETTINGS = "log4j2.properties";
     private static final int TIMEOUT_MILLIS = 5000;
 
     private final Console console;
@@ -73,21 +76,12 @@ final class SparkConnection {
      */
     Cluster open() {
         ImmutableList<Path> own = jars();
-        Path adapter = own.get(0).resolveSibling("spark/dsim-spark.jar");
-        if (!Files.isRegularFile(adapter)) {
-            throw new UsageException(
-                    "--on needs Apache Spark, which is not part of dsim. This downloads it (120 MB):",
-                    ImmutableList.of("mvn -q -Pspark -DskipTests package"));
-        }
-        ImmutableList<Path> spark = spark(adapter.resolveSibling("jars"));
+        ImmutableList<Path> spark = spark(own.get(0).resolveSibling("spark/jars"));
         Map<String, String> settings = settings();
         if (!masters.isEmpty()) {
             Endpoint.ownHostTowards(reach()).ifPresent(host -> settings.putIfAbsent("spark.driver.host", host));
         }
-        ImmutableList<Path> shipped =
-                ImmutableList.<Path>builder().addAll(own).add(adapter).build();
         ClassLoader loader = loader(ImmutableList.<Path>builder()
-                .add(adapter)
                 .addAll(spark)
                 .addAll(hadoopConfiguration())
                 .build());
@@ -95,16 +89,10 @@ final class SparkConnection {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader); // Spark loads its parts with it
         try {
-            return (Cluster) loader.loadClass("dsim.spark.SparkCluster")
-                    .getConstructor(String.class, Map.class, List.class)
-                    .newInstance(
-                            url, settings, shipped.stream().map(Path::toString).toList());
-        } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof ClusterException failure
-                    ? failure
-                    : cannotStart(spark, String.valueOf(e.getCause()));
-        } catch (ReflectiveOperationException e) {
-            throw cannotStart(spark, e.toString());
+            return new SparkCluster(
+                    loader, url, settings, own.stream().map(Path::toString).toList());
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw cannotStart(spark, String.valueOf(Objects.requireNonNullElse(e.getCause(), e)));
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -134,12 +122,21 @@ final class SparkConnection {
         String home = Strings.nullToEmpty(console.environment().get(HOME));
         Path directory = home.isEmpty() ? beside : Path.of(home, "jars");
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(".jar"))
+            ImmutableList<Path> jars = files.filter(file -> file.toString().endsWith(".jar"))
                     .sorted()
                     .collect(ImmutableList.toImmutableList());
+            if (jars.stream().anyMatch(jar -> jar.getFileName().toString().startsWith("spark-core"))) {
+                return jars;
+            }
         } catch (IOException e) {
-            throw new UsageException("there is no Spark in " + directory + (home.isEmpty() ? "" : ": check " + HOME));
+            // reported like a directory without Spark
         }
+        throw new UsageException(
+                home.isEmpty()
+                        ? "--on needs Apache Spark, which is not part of dsim: install the version that the cluster runs,"
+                                + " and set " + HOME + " to its directory"
+                        : "there is no Spark in " + directory + ": set " + HOME
+                                + " to the directory whose folder 'jars' has spark-core");
     }
 
     /** The user's {@code spark-defaults.conf}, found as {@code spark-submit} finds it. */
@@ -198,6 +195,11 @@ final class SparkConnection {
                             return program.loadClass(name);
                         }
                         throw new ClassNotFoundException(name);
+                    }
+
+                    @Override
+                    protected @Nullable URL findResource(String name) {
+                        return name.equals(LOG_SETTINGS) ? SparkCluster.class.getResource(name) : null;
                     }
                 });
     }

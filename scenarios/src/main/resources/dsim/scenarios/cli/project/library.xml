@@ -14,6 +14,7 @@
         <groupId>dsim</groupId>
         <artifactId>dsim-library</artifactId>
         <version>#version#</version>
+        <scope>test</scope>
       </dependency>
     </dependencies>
   </profile>

@@ -1,39 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
-  <id>release</id>
-  <formats>
-    <format>tar.gz</format>
-  </formats>
-  <files>
-    <file>
-      <source>src/main/launcher/dsim</source>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0755</fileMode>
-      <lineEnding>lf</lineEnding>
-    </file>
-    <file>
-      <source>src/main/launcher/dsim.cmd</source>
-      <outputDirectory>bin</outputDirectory>
-      <lineEnding>crlf</lineEnding>
-    </file>
-  </files>
+<!-- The licences and notices of all that dsim bundles. -->
+<component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <fileSets>
-    <fileSet>
-      <directory>${project.build.directory}</directory>
-      <outputDirectory>lib</outputDirectory>
-      <includes>
-        <include>dsim.jar</include>
-        <include>dsim-junit.jar</include>
-        <include>dsim-library.jar</include>
-        <include>dsim.classlist</include>
-      </includes>
-    </fileSet>
     <fileSet>
       <directory>src/main/release</directory>
       <outputDirectory/>
-      <excludes>
-        <exclude>assembly.xml</exclude>
-      </excludes>
     </fileSet>
     <fileSet>
       <directory>../algorithms/src/main/resources/dsim/algorithms/bitcoin/peer</directory>
@@ -57,4 +28,4 @@
       </unpackOptions>
     </dependencySet>
   </dependencySets>
-</assembly>
+</component>

@@ -1,0 +1,38 @@
+name: CI
+
+on: [push, pull_request]
+
+permissions:
+  contents: read
+
+jobs:
+  all-checks:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 17, cache: maven}
+      - run: .ci/run
+
+  first-command:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 17, cache: maven}
+      - run: mvn -q
+      - run: mvn -q -DskipTests package
+      - if: runner.os == 'macOS'
+        run: scenarios/target/dsim run bully-leader-crash
+      - if: runner.os == 'Windows'
+        name: Run the launcher with a quoted JAVA_HOME
+        shell: cmd
+        run: |
+          set JAVA_HOME="%JAVA_HOME%"
+          scenarios\target\dsim.cmd run bully-leader-crash

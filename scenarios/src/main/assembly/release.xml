@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>release</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <files>
+    <file>
+      <source>src/main/launcher/dsim</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+      <lineEnding>lf</lineEnding>
+    </file>
+    <file>
+      <source>src/main/launcher/dsim.cmd</source>
+      <outputDirectory>bin</outputDirectory>
+      <lineEnding>crlf</lineEnding>
+    </file>
+  </files>
+  <fileSets>
+    <fileSet>
+      <directory>${project.build.directory}</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>dsim.jar</include>
+        <include>dsim-junit.jar</include>
+        <include>dsim-library.jar</include>
+        <include>dsim-sources.jar</include>
+        <include>dsim.classlist</include>
+      </includes>
+    </fileSet>
+  </fileSets>
+  <componentDescriptors>
+    <componentDescriptor>src/main/assembly/credits.xml</componentDescriptor>
+  </componentDescriptors>
+</assembly>
