@@ -37,6 +37,7 @@
     <!-- Tests with this JUnit tag run with -Pproofs only, as does the larger part of the seeds of seeded tests. -->
     <excluded.tests>proof</excluded.tests>
     <seeds.percent>20</seeds.percent>
+    <bitcoin.blocks>none</bitcoin.blocks>
 
     <!--
       Off, each with its reason: the engine packs enums into ints on purpose; published coefficients stand in
@@ -407,6 +408,11 @@
           <forkCount>1.5C</forkCount>
           <runOrder>alphabetical</runOrder>
           <excludedGroups>${excluded.tests}</excludedGroups>
+          <!-- Tests see neither the blocks of Bitcoin nor the cache of the user who runs them. -->
+          <environmentVariables>
+            <DSIM_BITCOIN_BLOCKS>${bitcoin.blocks}</DSIM_BITCOIN_BLOCKS>
+            <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
             <seeds.percent>${seeds.percent}</seeds.percent>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity> <!-- ArchUnit would like a logger -->
@@ -479,6 +485,8 @@
                 <exclude>dsim/scenarios/python/process/Interpreter*</exclude>
                 <exclude>dsim/scenarios/python/process/ForkServer*</exclude>
                 <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
+                <!-- Finds files by the environment; their content is fixed by known hashes. -->
+                <exclude>dsim/algorithms/bitcoin/peer/MainBlocks*</exclude>
                 <!-- Ends a test when JUnit interrupts its thread. -->
                 <exclude>dsim/junit/**</exclude>
                 <!-- Quotes a printed command for the user's shell. -->
@@ -553,6 +561,18 @@
       <properties>
         <excluded.tests/>
         <seeds.percent>100</seeds.percent>
+      </properties>
+    </profile>
+    <!-- -Dbitcoin.data=FOLDER: the tests of the main network run, and the program contains its first blocks. -->
+    <profile>
+      <id>bitcoin-data</id>
+      <activation>
+        <property>
+          <name>bitcoin.data</name>
+        </property>
+      </activation>
+      <properties>
+        <bitcoin.blocks>${bitcoin.data}/main/blocks-0-4312.blk</bitcoin.blocks>
       </properties>
     </profile>
     <!-- Downloads 120 MB of Apache Spark, and tests sweeps on a cluster. -->

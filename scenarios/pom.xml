@@ -339,13 +339,15 @@
         </executions>
       </plugin>
       <!--
+        bitcoin-blocks: with -Dbitcoin.data, puts the first blocks of the main network into the program.
+
         simulator-for-browsers: compiles the simulator for reports that run. Only `package` does this and loads TeaVM, and
         PageCompiler keeps its last result while the classes that TeaVM has read stay the same.
 
         class-archive: the launcher's archive of parsed classes (class data sharing) halves the start-up time. Some commands list
         the classes that they load; the launcher's first call writes them. On a Java without such archives, the launcher works without.
 
-        -Dmaven.antrun.skip leaves out both.
+        -Dmaven.antrun.skip leaves out the last two.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -368,6 +370,21 @@
           </dependency>
         </dependencies>
         <executions>
+          <execution>
+            <id>bitcoin-blocks</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <target xmlns:if="ant:if">
+                <property name="blocks" value="${project.build.outputDirectory}/dsim/algorithms/bitcoin/peer/blocks-0-4312.blk"/>
+                <delete file="${blocks}"/>
+                <copy if:set="bitcoin.data" file="${bitcoin.blocks}" tofile="${blocks}"/>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>simulator-for-browsers</id>
             <phase>prepare-package</phase>

@@ -45,6 +45,14 @@ public interface LiveObserver extends ReportObserver {
         return Optional.empty();
     }
 
+    /**
+     * A setting such as {@code network=regtest} with which a run that has a {@link #failure} is made once more, because the remote
+     * endpoint has said what it needs. Only the second run is reported and recorded.
+     */
+    default Optional<String> retryWith() {
+        return Optional.empty();
+    }
+
     @Override
     default ImmutableList<Section> sections() {
         return ImmutableList.of();

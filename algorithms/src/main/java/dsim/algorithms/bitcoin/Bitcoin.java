@@ -11,6 +11,7 @@ import com.google.common.collect.Maps;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.LiveObserver;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.client.BitcoinClient;
@@ -20,6 +21,7 @@ import dsim.algorithms.bitcoin.metrics.BlockSpread;
 import dsim.algorithms.bitcoin.metrics.Fetches;
 import dsim.algorithms.bitcoin.peer.BitcoinPeer;
 import dsim.algorithms.bitcoin.peer.PeerConfig;
+import dsim.algorithms.bitcoin.peer.ServeOptions;
 import dsim.algorithms.bitcoin.report.BlockOptions;
 import dsim.algorithms.bitcoin.report.FetchReport;
 import dsim.algorithms.bitcoin.report.FileReport;
@@ -29,8 +31,10 @@ import dsim.check.Condition;
 import dsim.check.Measurement;
 import dsim.codec.Deadlines;
 import dsim.codec.Transport;
+import dsim.trace.TraceEvent;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** {@code run: bitcoin-client} and {@code run: bitcoin-peer}. */
@@ -55,7 +59,8 @@ public final class Bitcoin implements AlgorithmProvider {
                         BitcoinMessage.class,
                         group -> BitcoinClient.factory(group.config()))
                 .summary("fetches a block from Bitcoin full nodes and can submit tampered versions of it")
-                .example("nodes: {peer: {run: bitcoin-peer}, c: {run: bitcoin-client, params: {height: 170}}}")
+                .example("nodes: {peer: {run: bitcoin-peer, params: {network: regtest}},"
+                        + " c: {run: bitcoin-client, params: {network: regtest, height: 151}}}")
                 .transport(config -> transport(config.network()))
                 .deadlines(config -> Deadlines.DEFAULT.withConnect(config.answerWithin()))
                 .client()
@@ -92,6 +97,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         BitcoinMessage.class,
                         group -> BitcoinPeer.factory(group.config(), group.nodes()))
                 .summary("Bitcoin full node with real blocks that emulates Core, Knots, btcd or bcoin")
+                .example("nodes: {peer: {run: bitcoin-peer, count: 3, params: {network: regtest, links: 1}}}")
                 .revision(2, "a list above the limit of the protocol ends the connection")
                 .transport(config -> transport(config.network().network()))
                 .check(
@@ -125,8 +131,19 @@ public final class Bitcoin implements AlgorithmProvider {
                 .serve(
                         "bitcoin",
                         "runs a Bitcoin full node that serves real blocks and emulates a node implementation",
-                        mode -> mode.port(config -> config.network().network().port()))
+                        mode -> mode.options(ServeOptions.class)
+                                .scenario(ServeOptions::scenario)
+                                .port(PeerConfig::port)
+                                .observer(request ->
+                                        new LiveNote(request.options().note())))
                 .build();
+    }
+
+    /** An observer that only has a sentence for the user. */
+    private record LiveNote(Optional<String> note) implements LiveObserver {
+
+        @Override
+        public void on(TraceEvent event) {}
     }
 
     private static Transport<BitcoinMessage> transport(BitcoinNetwork network) {

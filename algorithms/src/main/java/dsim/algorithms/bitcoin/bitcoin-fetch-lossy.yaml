@@ -1,11 +1,11 @@
 scenario: bitcoin-fetch-lossy
 format: 1
 question: >
-  A client fetches block 170, which contains the first payment, from Satoshi Nakamoto to Hal Finney. The link has 256 kbit/s and loses
-  10 % of all packets. Does the client get the block, and how long does it take?
+  A client fetches block 151 of a regtest chain, which contains five payments. The link has 256 kbit/s and loses 10 % of all packets.
+  Does the client get the block, and how long does it take?
 expected: >
   TCP retransmits lost segments after 200 ms, so loss becomes delay. The client needs a handshake, one message with 250 headers
-  (20 kB), the block, and the earlier blocks down to height 9, which contains the spent output: a few seconds in total.
+  (20 kB), the block, and the earlier blocks that contain the spent outputs: a few seconds in total.
 
 seed: 170
 stop: {at: 2min}
@@ -18,11 +18,11 @@ network:
 nodes:
   peer:
     run: bitcoin-peer
-    params: {family: core, network: main, short-chain: 250}
+    params: {family: core, network: regtest, short-chain: 250}
   client:
     run: bitcoin-client
     start: {at: 1s}
-    params: {peers: [peer], height: 170, answer-within: 30s}
+    params: {network: regtest, peers: [peer], height: 151, answer-within: 30s}
 
 expect:
   - {eventually: block-fetched, within: 60s}

@@ -17,20 +17,20 @@ network:
 nodes:
   encrypted:
     run: bitcoin-peer
-    params: {family: core, network: main, short-chain: 300, random-bytes: true}
+    params: {family: core, network: regtest, short-chain: 300, random-bytes: true}
   short:
     run: bitcoin-peer
-    params: {family: knots, network: main, short-chain: 100}
+    params: {family: knots, network: regtest, short-chain: 100}
   dying:
     run: bitcoin-peer
-    params: {family: bcoin, network: main, short-chain: 300}
+    params: {family: bcoin, network: regtest, short-chain: 300}
   silent:
     run: bitcoin-peer
-    params: {family: core, network: main, short-chain: 300, silent-headers: true}
+    params: {family: core, network: regtest, short-chain: 300, silent-headers: true}
   client:
     run: bitcoin-client
     start: {at: 1s}
-    params: {peers: [encrypted, short, dying, silent], height: 170}
+    params: {network: regtest, peers: [encrypted, short, dying, silent], height: 151}
 
 faults:
   - {at: 1.62s, crash: dying}

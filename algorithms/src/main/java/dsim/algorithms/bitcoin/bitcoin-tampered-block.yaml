@@ -1,11 +1,13 @@
 scenario: bitcoin-tampered-block
 format: 1
 question: >
-  Fifty full nodes have the chain up to height 169. A client submits versions of block 170 to one of them: first with a redirected
-  output under the original header, then with a corrected merkle root, then the original block. How far does each version spread?
+  Fifty full nodes have a regtest chain up to height 150. A client submits versions of block 151 to one of them: first with a
+  redirected output under the original header, then with a corrected merkle root, then with a corrected witness commitment too, and
+  at last the original block. How far does each version spread?
 expected: >
-  The first version contradicts the merkle root of its header, the second one lacks proof of work. The node disconnects each time and
-  announces neither. The original block reaches all fifty nodes, each of which accepts it once: 49 times from another node.
+  The first version contradicts the merkle root of its header, the second one the witness commitment, and the third one the payer's
+  signature. The node disconnects each time and announces none of them. The original block reaches all fifty nodes, each of which
+  accepts it once: 49 times from another node.
 
 seed: 50
 stop: {at: 1min}
@@ -16,18 +18,19 @@ network:
 nodes:
   archive:
     run: bitcoin-peer
-    params: {family: core, network: main, short-chain: 200}
+    params: {family: core, network: regtest, short-chain: 200}
   p:
     run: bitcoin-peer
     count: 50
-    params: {family: core, network: main, short-chain: 169, links: 3}
+    params: {family: core, network: regtest, short-chain: 150, links: 3}
   forger:
     run: bitcoin-client
     start: {at: 5s}
     params:
+      network: regtest
       peers: [archive]
-      height: 170
-      show: [header-untouched, merkle-fixed, original]
+      height: 151
+      show: [header-untouched, merkle-fixed, witness-fixed, original]
       show-to: p1
 
 expect:

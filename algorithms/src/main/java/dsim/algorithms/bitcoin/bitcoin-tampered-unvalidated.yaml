@@ -3,7 +3,7 @@ format: 1
 question: >
   The same fifty nodes do not validate blocks. How far does the tampered block spread?
 expected: >
-  The tampered block under the original header has the hash of the original block, so every node accepts it as block 170. The original
+  The tampered block under the original header has the hash of the original block, so every node accepts it as block 151. The original
   is then ignored as already known. Validation stops tampered blocks, not the network.
 
 use: bitcoin-tampered-block.yaml

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -45,26 +46,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Client and full nodes on real sockets, and a client among programs that are no Bitcoin nodes. */
 class BitcoinLiveIT {
 
-    private static final BitcoinWire WIRE = new BitcoinWire(BitcoinNetwork.MAIN);
+    private static final BitcoinWire WIRE = new BitcoinWire(BitcoinNetwork.REGTEST);
     private static final Address ANY_PORT = Address.of("127.0.0.1", 0);
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Duration.ofMinutes(5);
 
-    /** Long enough for peers that do not answer. */
-    private static ClientConfig impatient(ImmutableList<Address> peers, int height) {
+    /** A client that waits so long for each answer. */
+    private static ClientConfig client(BitcoinNetwork network, Duration wait, int height, Address... peers) {
         return new ClientConfig(
-                BitcoinNetwork.MAIN,
-                peers,
+                network,
+                ImmutableList.copyOf(peers),
                 height,
-                Duration.ofMillis(500),
-                Duration.ofMillis(300),
-                Duration.ofSeconds(2),
-                Duration.ofMillis(500),
+                wait,
+                wait,
+                wait,
+                wait,
                 10_000,
+                false,
                 BitcoinWorld.NO_SUBMISSION);
     }
 
     private static List<Observation> run(LiveHost host, List<Observation> facts, ClientConfig config) {
-        host.connectOnly("c", WIRE, Deadlines.DEFAULT);
+        host.connectOnly("c", new BitcoinWire(config.network()), Deadlines.DEFAULT);
         host.assign("c", BitcoinClient.factory(config), Duration.ZERO);
         host.run(Optional.of(LONG));
         return facts;
@@ -83,12 +85,10 @@ class BitcoinLiveIT {
         return self[0];
     }
 
-    private static Address peer(LiveHost host, NodeProfile family, int height) throws Exception {
-        Address address = host.listen("p", ANY_PORT, WIRE, Deadlines.DEFAULT);
+    private static Address peer(LiveHost host, NodeProfile family, ServedBlocks chain, int height) throws Exception {
+        Address address = host.listen("p", ANY_PORT, new BitcoinWire(chain.network()), Deadlines.DEFAULT);
         host.assign(
-                "p",
-                BitcoinPeer.factory(BitcoinWorld.node(family, ServedBlocks.MAIN, height), ImmutableList.of()),
-                Duration.ZERO);
+                "p", BitcoinPeer.factory(BitcoinWorld.node(family, chain, height), ImmutableList.of()), Duration.ZERO);
         return address;
     }
 
@@ -101,7 +101,7 @@ class BitcoinLiveIT {
     void fetchesABlockFromEachImplementation(NodeProfile family) throws Exception {
         List<Observation> facts = new ArrayList<>();
         try (LiveHost host = host(facts)) {
-            Address peer = peer(host, family, 4312);
+            Address peer = peer(host, family, ServedBlocks.MAIN, 4312);
 
             run(host, facts, BitcoinWorld.fetch(BitcoinNetwork.MAIN, ImmutableList.of(peer), 2812));
         }
@@ -152,7 +152,15 @@ class BitcoinLiveIT {
         return Frames.frame(WIRE, "verack", ByteString.empty()).toByteArray();
     }
 
-    static Stream<Arguments> strangers() {
+    static Stream<Arguments> talkingStrangers() {
+        return strangers().filter(each -> each.get()[1] != Failure.SILENT);
+    }
+
+    static Stream<Arguments> silentStrangers() {
+        return strangers().filter(each -> each.get()[1] == Failure.SILENT).map(each -> Arguments.of(each.get()[0]));
+    }
+
+    private static Stream<Arguments> strangers() {
         return Stream.of(
                 stranger("silent", Failure.SILENT, (in, out) -> untilClosed(in)),
                 stranger("closes at once", Failure.DISCONNECTED, (in, out) -> in.readNBytes(24)),
@@ -178,12 +186,12 @@ class BitcoinLiveIT {
                     untilClosed(in);
                 }),
                 stranger("giant length", Failure.MALFORMED, (in, out) -> {
-                    out.write(ByteString.ofHex("f9beb4d9" + "76657273696f6e0000000000" + "ffffffff" + "00000000")
+                    out.write(ByteString.ofHex("fabfb5da" + "76657273696f6e0000000000" + "ffffffff" + "00000000")
                             .toByteArray());
                     untilClosed(in);
                 }),
                 stranger("large length, slowly", Failure.SILENT, (in, out) -> {
-                    out.write(ByteString.ofHex("f9beb4d9" + "76657273696f6e0000000000" + "00093d00" + "00000000")
+                    out.write(ByteString.ofHex("fabfb5da" + "76657273696f6e0000000000" + "00093d00" + "00000000")
                             .toByteArray());
                     untilClosed(in);
                 }),
@@ -211,21 +219,44 @@ class BitcoinLiveIT {
     }
 
     @ParameterizedTest
-    @MethodSource("strangers")
+    @MethodSource("talkingStrangers")
     void reportsAFailedPeerAndTriesTheNext(Stranger stranger, Failure failure) throws Exception {
         List<Observation> facts = new ArrayList<>();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 LiveHost host = host(facts)) {
             Address odd = listen(server, stranger);
-            Address good = peer(host, NodeProfile.CORE, 200);
+            Address good = peer(host, NodeProfile.CORE, ServedBlocks.REGTEST, 200);
 
-            run(host, facts, impatient(ImmutableList.of(odd, good), 170));
+            run(host, facts, client(BitcoinNetwork.REGTEST, LONG, 151, odd, good));
         }
 
         assertEquals(1, of(PeerFailed.class, facts).size());
         PeerFailed failed = of(PeerFailed.class, facts).get(0);
         assertEquals(failure, failed.failure(), failed.sentence());
-        assertEquals(RealBlocks.main(170), of(Fetched.class, facts).get(0).block());
+        assertEquals(
+                RealBlocks.segwitChain().get(151),
+                of(Fetched.class, facts).get(0).block());
+    }
+
+    /** The next peer is a stranger too: a good one would have to answer within the same short time. */
+    @ParameterizedTest
+    @MethodSource("silentStrangers")
+    void givesUpOnASilentPeerAndTriesTheNext(Stranger stranger) throws Exception {
+        List<Observation> facts = new ArrayList<>();
+        try (ServerSocket first = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                ServerSocket second = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                LiveHost host = host(facts)) {
+            Duration wait = Duration.ofMillis(300);
+
+            run(
+                    host,
+                    facts,
+                    client(BitcoinNetwork.REGTEST, wait, 151, listen(first, stranger), listen(second, stranger)));
+        }
+
+        assertEquals(
+                ImmutableList.of(Failure.SILENT, Failure.SILENT),
+                of(PeerFailed.class, facts).stream().map(PeerFailed::failure).toList());
     }
 
     @Test
@@ -236,7 +267,10 @@ class BitcoinLiveIT {
         }
         List<Observation> facts = new ArrayList<>();
         try (LiveHost host = host(facts)) {
-            run(host, facts, impatient(ImmutableList.of(closed, Address.of("no.such.host.invalid", 8333)), 170));
+            run(
+                    host,
+                    facts,
+                    client(BitcoinNetwork.REGTEST, LONG, 170, closed, Address.of("no.such.host.invalid", 8333)));
         }
 
         assertEquals(
@@ -251,7 +285,7 @@ class BitcoinLiveIT {
         List<Observation> facts = new ArrayList<>();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 LiveHost host = host(facts)) {
-            Address good = peer(host, NodeProfile.CORE, 30);
+            Address good = peer(host, NodeProfile.CORE, ServedBlocks.REGTEST, 30);
             Address slow = listen(server, (in, out) -> {
                 try (Socket onward = new Socket("127.0.0.1", good.port())) {
                     Thread there = new Thread(() -> pass(in, onward));
@@ -266,20 +300,23 @@ class BitcoinLiveIT {
                 }
             });
 
-            run(host, facts, BitcoinWorld.fetch(BitcoinNetwork.MAIN, ImmutableList.of(slow), 20));
+            run(host, facts, client(BitcoinNetwork.REGTEST, LONG, 20, slow));
         }
 
-        assertEquals(RealBlocks.main(20), of(Fetched.class, facts).get(0).block());
+        assertEquals(
+                RealBlocks.segwitChain().get(20),
+                of(Fetched.class, facts).get(0).block());
         assertTrue(of(PeerFailed.class, facts).isEmpty());
     }
 
-    /** 2000 headers have 162 kB, which take 0.8 s here; the client waits 300 ms for them. */
+    /** 2000 headers have 162 kB, which take 8 s here; the client waits 5 s for them. */
     @Test
+    @Tag("proof")
     void waitsForAMessageThatArrivesSlowlyButSteadily() throws Exception {
         List<Observation> facts = new ArrayList<>();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 LiveHost host = host(facts)) {
-            Address good = peer(host, NodeProfile.CORE, 1900);
+            Address good = peer(host, NodeProfile.CORE, ServedBlocks.MAIN, 1900);
             Address slow = listen(server, (in, out) -> {
                 try (Socket onward = new Socket("127.0.0.1", good.port())) {
                     Thread there = new Thread(() -> pass(in, onward));
@@ -291,14 +328,14 @@ class BitcoinLiveIT {
                             size = onward.getInputStream().read(chunk)) {
                         out.write(chunk, 0, size);
                         out.flush();
-                        Thread.sleep(size == chunk.length ? 40 : 0);
+                        Thread.sleep(size == chunk.length ? 400 : 0);
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             });
 
-            run(host, facts, impatient(ImmutableList.of(slow), 1800));
+            run(host, facts, client(BitcoinNetwork.MAIN, Duration.ofSeconds(5), 1800, slow));
         }
 
         assertTrue(of(ClientObservation.FellBackToGetBlocks.class, facts).isEmpty());

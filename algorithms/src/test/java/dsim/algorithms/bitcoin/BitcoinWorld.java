@@ -59,9 +59,11 @@ public final class BitcoinWorld {
         return Address.of(node, 1);
     }
 
-    /** A full node with the defaults of its parameters. */
+    /** A full node with the defaults of its parameters. Skips the test if its blocks are missing. */
     public static PeerConfig node(NodeProfile family, ServedBlocks chain, int height) {
-        return new PeerConfig(family, chain, OptionalInt.of(height), Optional.empty(), 0, true, false, false, false);
+        RealBlocks.chain(chain);
+        return new PeerConfig(
+                family, chain, OptionalInt.of(height), Optional.empty(), 0, true, false, false, false, false);
     }
 
     /** A client with the defaults of its parameters. It submits nothing. */
@@ -75,6 +77,7 @@ public final class BitcoinWorld {
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(5),
                 10_000,
+                false,
                 NO_SUBMISSION);
     }
 

@@ -1,14 +1,16 @@
 package dsim.algorithms.bitcoin;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
-import dsim.algorithms.bitcoin.chain.BlockFile;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.ChainReader;
 import dsim.algorithms.bitcoin.chain.Hash256;
+import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.script.CoinbaseScript;
 import dsim.algorithms.bitcoin.validation.ChainContext;
@@ -64,11 +66,11 @@ public final class RealBlocks {
         return new ChainReader(bytes).takeLast(Block::read);
     }
 
-    /** A block of the main network. Those that dsim does not serve are {@link PublicData}. */
+    /** A block of the main network. Skips the test without {@link PublicData}. */
     public static Block main(int height) {
         try {
             return height <= ServedBlocks.MAIN.heightMax()
-                    ? ServedBlocks.MAIN.blocks().get(height)
+                    ? chain(ServedBlocks.MAIN).get(height)
                     : read(single(height));
         } catch (MalformedMessageException e) {
             throw new AssertionError(e);
@@ -77,19 +79,19 @@ public final class RealBlocks {
 
     /** A chain of 352 blocks made by a real node in regtest mode, every coinbase with a witness commitment. */
     public static ImmutableList<Block> segwitChain() {
-        return chain("chain-segwit-0-351.blk");
+        return chain(ServedBlocks.REGTEST);
     }
 
     /** The same without witnesses. */
     public static ImmutableList<Block> oldChain() {
-        return chain("chain-presegwit-0-351.blk");
+        return chain(ServedBlocks.REGTEST_PRESEGWIT);
     }
 
-    private static ImmutableList<Block> chain(String file) {
-        try {
-            return BlockFile.of(bytes(file)).blocks();
-        } catch (MalformedMessageException e) {
-            throw new AssertionError(e);
-        }
+    /** All blocks of a chain. Skips the test if they are those of the main network, and missing. */
+    public static ImmutableList<Block> chain(ServedBlocks served) {
+        assumeTrue(
+                served != ServedBlocks.MAIN || MainBlocks.found().reach(MainBlocks.HEIGHT),
+                "needs the first blocks of the main network: see bitcoin/SOURCES.md");
+        return served.atLeastTo(served.heightMax());
     }
 }

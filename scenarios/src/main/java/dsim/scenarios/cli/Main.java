@@ -19,6 +19,7 @@ import dsim.scenarios.registry.AlgorithmLoadingException;
 import dsim.sim.socket.ProgramException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.MissingResourceException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -182,6 +183,8 @@ public final class Main {
                 return console.refuse(mistake);
             } else if (e instanceof AlgorithmLoadingException || e instanceof ProgramException) {
                 return console.refuse(String.valueOf(e.getMessage()));
+            } else if (e instanceof MissingResourceException missing) {
+                return console.refuse(UsageException.of(missing, console.call()));
             } else if (e instanceof InvalidPathException invalid) {
                 return console.refuse(sentence(invalid));
             } else if (e instanceof ClusterException) {

@@ -77,9 +77,9 @@ final class NewAlgorithmCommand implements Callable<Integer> {
 
     private String checkedName() {
         if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || SourceVersion.isKeyword(packageName(name))) {
-            throw new UsageException(
-                    "'" + name
-                            + "' is not a valid name for an algorithm: use lower-case letters, digits and hyphens, such as my-election");
+            throw new UsageException("'" + name
+                    + "' is not a valid name for an algorithm: use lower-case letters, digits and hyphens,"
+                    + " such as my-election");
         } else if (console.algorithms().names().contains(name)) {
             throw new UsageException("the name '" + name + "' is taken by another algorithm: choose another name");
         }

@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -182,6 +183,12 @@ final class ReplayCommand implements Callable<Integer> {
                 files.write(page(verification, timeline, diagram));
             }
             return differs ? ExitCode.DIVERGED : ExitCode.OK;
+        } catch (MissingResourceException e) {
+            if (run.stored().isModified()) {
+                throw new BrokenRecordException("the record was modified");
+            }
+            print(ReplayReport.ofStored(run, e));
+            throw e;
         }
     }
 

@@ -79,7 +79,9 @@ public final class SparkCluster implements Cluster {
     private ClusterException refused(InvocationTargetException cause) throws ReflectiveOperationException {
         Object version = call(type("package$").getField("MODULE$").get(null), "SPARK_VERSION");
         return new ClusterException(
-                master + " does not accept this program: a setting may be wrong, or it is of another version than Spark "
+                master
+                        + " does not accept this program: a setting may be wrong, or it is of another version than"
+                        + " Spark "
                         + version + ", or no master; SPARK_HOME selects the version. Spark says: " + firstLine(cause),
                 cause);
     }

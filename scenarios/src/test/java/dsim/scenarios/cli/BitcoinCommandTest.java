@@ -8,6 +8,7 @@ import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.chain.Amount;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
+import dsim.algorithms.bitcoin.chain.BlockFile;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.ChainWriter;
 import dsim.algorithms.bitcoin.chain.OutPoint;
@@ -15,10 +16,10 @@ import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.chain.TxOut;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.script.CoinbaseScript;
 import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.reports.print.PlainText;
+import dsim.scenarios.MainNetwork;
 import dsim.scenarios.cli.console.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,9 @@ class BitcoinCommandTest {
     }
 
     private Shell.Said live(String options) {
+        if (options.contains("shipped") && !options.contains("--network")) {
+            MainNetwork.blocks();
+        }
         return shell.run(("live bitcoin " + options).split(" ", -1));
     }
 
@@ -143,7 +147,7 @@ class BitcoinCommandTest {
 
     @Test
     void readsHexadecimalBlocks() throws IOException {
-        Block block = ServedBlocks.MAIN.blocks().get(170);
+        Block block = MainNetwork.blocks().get(170);
         Files.writeString(directory.resolve("170.hex"), block.toBytes().toHex() + "\n");
         Files.write(directory.resolve("170.bin"), block.toBytes().toByteArray());
 
@@ -157,7 +161,7 @@ class BitcoinCommandTest {
 
     @Test
     void failsForAnInvalidBlock() throws IOException {
-        byte[] bytes = ServedBlocks.MAIN.blocks().get(170).toBytes().toByteArray();
+        byte[] bytes = MainNetwork.blocks().get(170).toBytes().toByteArray();
         bytes[100] ^= 1;
         Files.write(directory.resolve("broken.bin"), bytes);
 
@@ -193,8 +197,9 @@ class BitcoinCommandTest {
                 "--offline shipped --height 170 --output 2 | there is no output 2: transaction 1 has 0 to 1",
                 "--offline shipped --height 170 --to 1Q2T | its checksum is wrong, check for missing characters",
                 "--offline shipped --height 170 --to mfWxJ45yp2SFn7UciZyNpvDKrzbhyfKrY8 | it is an address of test3",
-                "--offline shipped --height 2 --network regtest | its blocks belong to main, not to regtest",
-                "--offline shipped --height 2 --network mainnet | 'main' or 'test3' or 'test4' or 'signet' or 'regtest'",
+                "--offline shipped --height 2 --network regtest --index 3 | the block has height 3, not 2",
+                "--offline shipped --height 2 --network mainnet | 'main' or 'test3' or 'test4' or 'signet' or"
+                        + " 'regtest'",
                 "--offline shipped --height 2 --no-tamper --mine | --no-tamper excludes",
                 "--offline shipped --height 2 --submit | --submit requires a peer",
             })
@@ -207,16 +212,35 @@ class BitcoinCommandTest {
     }
 
     @Test
+    void refusesAFileOfAnotherNetwork() throws IOException {
+        writeRegtest("chain.blk", 3);
+
+        live("--offline chain.blk --height 2 --network main")
+                .assertSays(ExitCode.USAGE, "its blocks belong to regtest, not to main");
+    }
+
+    @Test
+    void tampersWithAPaymentOfTheShippedRegtestChain() {
+        live("--offline shipped --network regtest --height 151")
+                .assertSays(
+                        ExitCode.OK,
+                        "block 151 of regtest: 6 transactions",
+                        "header-untouched bad-txnmrklroot",
+                        "merkle-fixed bad-witness-merkle-match",
+                        "witness-fixed block-script-verify-flag-failed");
+    }
+
+    @Test
     void reportsWhereAFileIsTruncated() throws IOException {
-        byte[] bytes = ServedBlocks.MAIN.blocks().get(170).toBytes().toByteArray();
+        byte[] bytes = MainNetwork.blocks().get(170).toBytes().toByteArray();
         Files.write(directory.resolve("half.bin"), Arrays.copyOf(bytes, 300));
 
         Shell.Said said = live("--offline half.bin");
 
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertEquals(
-                "dsim: half.bin: a count of 72 at byte 256, but only 43 bytes are left; a block file of a current node can"
-                        + " be read only with the file xor.dat beside it\n",
+                "dsim: half.bin: a count of 72 at byte 256, but only 43 bytes are left; a block file of a current node"
+                        + " can be read only with the file xor.dat beside it\n",
                 said.complaints());
     }
 
@@ -224,7 +248,7 @@ class BitcoinCommandTest {
     @Test
     void readsObfuscatedBlockFiles() throws IOException {
         byte[] key = {1, -2, 3, -4, 5, -6, 7, -8};
-        byte[] file = ServedBlocks.MAIN.file();
+        byte[] file = BlockFile.bytes(BitcoinNetwork.MAIN, MainNetwork.blocks());
         for (int i = 0; i < file.length; i++) {
             file[i] ^= key[i % key.length];
         }

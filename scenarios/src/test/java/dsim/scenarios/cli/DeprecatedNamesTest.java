@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.MainNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,13 +50,13 @@ class DeprecatedNamesTest {
     @Test
     void readsDeprecatedWordsAsTheCurrentOnes() throws IOException {
         String text = """
-                stop: {at: 9s}
-                nodes:
-                  seed: {run: gossip-seed, params: {tell-after: 1s}}
-                  p: {run: gossip-peer, count: 3}
-                faults: [{at: 1s, double: {between: [p, p], p: 50%}}]
-                expect: [{eventually: seeds-know, after: double}]
-                """;
+            stop: {at: 9s}
+            nodes:
+              seed: {run: gossip-seed, params: {tell-after: 1s}}
+              p: {run: gossip-peer, count: 3}
+            faults: [{at: 1s, double: {between: [p, p], p: 50%}}]
+            expect: [{eventually: seeds-know, after: double}]
+            """;
         Files.writeString(directory.resolve("old.yaml"), text);
         Files.writeString(
                 directory.resolve("new.yaml"), text.replace("tell-", "report-").replace("double", "duplicate"));
@@ -73,16 +74,16 @@ class DeprecatedNamesTest {
     @Test
     void electsWithOtherVerbsAndShapes() throws IOException {
         Files.writeString(directory.resolve("verbs.yaml"), """
-                stop: {at: 20s}
-                network: {codec: always}
-                nodes:
-                  gcd: {run: gcd, params: {join-verb: HI, asking: as-the-term}}
-                  p:
-                    run: gcd-bully
-                    count: 3
-                    params: {join-verb: HI, election-verb: E, ok-verb: K, coordinator-verb: C, probe-verb: P, asking: wrapped}
-                expect: [{finally: leader-agreed}, {metric: messages.dropped, max: 0}]
-                """);
+            stop: {at: 20s}
+            network: {codec: always}
+            nodes:
+              gcd: {run: gcd, params: {join-verb: HI, asking: as-the-term}}
+              p:
+                run: gcd-bully
+                count: 3
+                params: {join-verb: HI, election-verb: E, ok-verb: K, coordinator-verb: C, probe-verb: P, asking: wrapped}
+            expect: [{finally: leader-agreed}, {metric: messages.dropped, max: 0}]
+            """);
 
         assertEquals(0, run("run verbs.yaml").exitCode());
         assertEquals(1, run("run verbs.yaml --set nodes.gcd.params.join-verb=").exitCode());
@@ -92,7 +93,8 @@ class DeprecatedNamesTest {
     void offersTheMetricsOfBitcoinClientsWithPeersAlone() throws IOException {
         Files.writeString(
                 directory.resolve("peers.yaml"),
-                "{stop: {at: 1s}, nodes: {p: {run: bitcoin-peer, params: {network: regtest}}}, measure: [peers.failed]}");
+                "{stop: {at: 1s}, nodes: {p: {run: bitcoin-peer, params: {network: regtest}}}, measure:"
+                        + " [peers.failed]}");
 
         assertTrue(json("run peers.yaml").path("metrics").has("peers.failed"));
     }
@@ -136,7 +138,7 @@ class DeprecatedNamesTest {
 
         for (String line : Files.readAllLines(Path.of("src/test/resources/deprecated/json-fields.txt"))) {
             if (!line.startsWith(" ")) {
-                printed = json(line);
+                printed = json(MainNetwork.orRegtest(line));
             } else if (printed.at(line.strip()).isMissingNode()) {
                 missing.add(line);
             }

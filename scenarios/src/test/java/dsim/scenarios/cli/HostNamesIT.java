@@ -34,13 +34,28 @@ class HostNamesIT {
     @Test
     void standForAllBitcoinNodesOfASeed() throws IOException {
         Path hosts = hosts();
-        try (Program full = Program.dsim(directory, "serve", "bitcoin", "--port", "0")) {
+        try (Program full = Program.dsim(directory, "serve", "bitcoin", "--network", "regtest", "--port", "0")) {
             String port = full.port();
-            try (Program pruned =
-                    Program.dsim(directory, "serve", "bitcoin", "--pruned", "--listen", "127.0.0.2:" + port)) {
+            try (Program pruned = Program.dsim(
+                    directory,
+                    "serve",
+                    "bitcoin",
+                    "--network",
+                    "regtest",
+                    "--pruned",
+                    "--listen",
+                    "127.0.0.2:" + port)) {
                 pruned.prints(" at 127.0.0.2");
                 try (Program client = Program.withHosts(
-                        hosts, "live", "bitcoin", "many.test:" + port, "--height", "1", "--no-tamper")) {
+                        hosts,
+                        "live",
+                        "bitcoin",
+                        "many.test:" + port,
+                        "--network",
+                        "regtest",
+                        "--height",
+                        "1",
+                        "--no-tamper")) {
                     client.prints("127.0.0.2:" + port);
                     client.prints("the block is valid");
                 }

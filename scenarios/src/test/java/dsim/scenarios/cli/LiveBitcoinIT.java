@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.reports.print.PlainText;
+import dsim.scenarios.MainNetwork;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LivePlan;
@@ -35,9 +36,9 @@ class LiveBitcoinIT {
     private static void serving(ImmutableMap<String, String> params, Visit visit) throws Exception {
         LivePlan plan = LivePlan.of(new ScenarioReader(AlgorithmRegistry.ofClassPath())
                 .read("served.yaml", """
-                        stop: {when: quiescent}
-                        nodes: {node: {run: bitcoin-peer, params: %s}}
-                        """.formatted(params.toString().replace("=", ": "))));
+                    stop: {when: quiescent}
+                    nodes: {node: {run: bitcoin-peer, params: %s}}
+                    """.formatted(params.toString().replace("=", ": "))));
         try (LiveRun run = LiveRun.open(plan, AlgorithmRegistry.ofClassPath(), Optional.empty(), "test")) {
             Address address = run.addresses().get("node");
             Thread thread = new Thread(() -> run.carryOut(Optional.empty()));
@@ -51,6 +52,10 @@ class LiveBitcoinIT {
         }
     }
 
+    private static ImmutableMap<String, String> regtest(int height) {
+        return ImmutableMap.of("network", "regtest", "short-chain", Integer.toString(height));
+    }
+
     private Shell.Said live(String options) {
         return Shell.in(directory).run(("live bitcoin " + options).split(" ", -1));
     }
@@ -62,6 +67,7 @@ class LiveBitcoinIT {
     @ParameterizedTest
     @ValueSource(strings = {"core", "knots", "btcd", "bcoin"})
     void fetchesABlockFromEachImplementation(String family) throws Exception {
+        MainNetwork.blocks();
         serving(ImmutableMap.of("family", family, "short-chain", "300"), node -> {
             Shell.Said said = live("127.0.0.1:1," + node + " --su-id 1230170 --json");
 
@@ -94,10 +100,37 @@ class LiveBitcoinIT {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"250, 170, checked", "300, 170, proven", "1999, 301, checked", "4312, 4312, proven"})
+    void callsAHeightProvenOnlyBelowAKnownBlock(int tip, int height, String word) throws Exception {
+        MainNetwork.blocks();
+        serving(
+                ImmutableMap.of("short-chain", Integer.toString(tip)),
+                node -> live(node + " --height " + height).assertSays(ExitCode.OK, word + ": " + height + " headers"));
+    }
+
+    @Test
+    void doesNotTakeAnOrdinaryRegtestNodeForMain() throws Exception {
+        serving(
+                ImmutableMap.of("family", "bcoin", "network", "regtest"),
+                node -> live(node + " --height 151").assertSays(ExitCode.UNREACHABLE, "(wrong-network)"));
+    }
+
+    @Test
+    void followsAReferralToRegtestAndRecordsThatRun() throws Exception {
+        serving(ImmutableMap.of("network", "regtest", "replaces-main", "true"), node -> {
+            live(node + " --height 151 --record visit.rec")
+                    .assertSays(ExitCode.OK, "in place of the main network", "block 151 of regtest");
+
+            Shell.in(directory).run("replay", "visit.rec").assertSays(ExitCode.OK, "identical");
+            live(node + " --height 151 --network main").assertSays(ExitCode.UNREACHABLE, "(wrong-network)");
+        });
+    }
+
     @Test
     void reportsWhyEachPeerFailed() throws Exception {
-        serving(ImmutableMap.of("short-chain", "100"), node -> {
-            Shell.Said said = live("127.0.0.1:1," + node + " --height 170");
+        serving(regtest(100), node -> {
+            Shell.Said said = live("127.0.0.1:1," + node + " --network regtest --height 170");
 
             assertEquals(ExitCode.UNREACHABLE, said.exitCode());
             assertTrue(said.complaints().contains("no peer delivered the block: 127.0.0.1:1 (refused): "), said.err());
@@ -107,9 +140,11 @@ class LiveBitcoinIT {
 
     @Test
     void replaysItsRecording() throws Exception {
-        serving(ImmutableMap.of("short-chain", "300"), node -> {
+        serving(regtest(300), node -> {
             assertEquals(
-                    ExitCode.OK, live(node + " --height 170 --record visit.rec").exitCode());
+                    ExitCode.OK,
+                    live(node + " --network regtest --height 170 --record visit.rec")
+                            .exitCode());
 
             Shell.Said said = Shell.in(directory).run("replay", "visit.rec");
 
@@ -120,8 +155,8 @@ class LiveBitcoinIT {
 
     @Test
     void limitsLinesTo100Columns() throws Exception {
-        serving(ImmutableMap.of("short-chain", "200"), node -> {
-            Shell.Said said = live(node + " --height 170");
+        serving(regtest(200), node -> {
+            Shell.Said said = live(node + " --network regtest --height 170");
 
             assertTrue(
                     said.out().lines().allMatch(line -> line.codePointCount(0, line.length()) <= PlainText.WIDTH),
@@ -151,8 +186,8 @@ class LiveBitcoinIT {
 
     @Test
     void tracesMessagesOnRequest() throws Exception {
-        serving(ImmutableMap.of("short-chain", "10"), node -> {
-            Shell.Said said = live(node + " --height 5 --trace --json");
+        serving(regtest(10), node -> {
+            Shell.Said said = live(node + " --network regtest --height 5 --trace --json");
 
             assertEquals(5, json(said).get("height").asInt());
             assertEquals(0, json(said).get("failed-peers").size());

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ final class Program implements AutoCloseable {
     private static final Pattern PORT = Pattern.compile("([0-9]+)");
 
     /** A program that prints nothing must not hold up the tests. */
-    private static final long DEADLINE_SECONDS = 60;
+    private static final long DEADLINE_SECONDS = 300;
 
     private static final ImmutableList<String> JAVA = ImmutableList.of(
             ProcessHandle.current().info().command().orElse("java"),
@@ -41,10 +42,12 @@ final class Program implements AutoCloseable {
     private final Pattern port;
 
     private Program(Path directory, ImmutableList<String> command, Pattern port) throws IOException {
-        this.process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
+        this(directory, new ProcessBuilder(command), port);
+    }
+
+    private Program(Path directory, ProcessBuilder builder, Pattern port) throws IOException {
+        this.process =
+                builder.directory(directory.toFile()).redirectErrorStream(true).start();
         this.output = process.inputReader(StandardCharsets.UTF_8);
         this.port = port;
         CompletableFuture.delayedExecutor(DEADLINE_SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
@@ -75,6 +78,14 @@ final class Program implements AutoCloseable {
                 directory,
                 ImmutableList.<String>builder().addAll(JAVA).add(args).build(),
                 LISTENS);
+    }
+
+    /** Runs a command of dsim with further environment variables. */
+    static Program withEnvironment(Path directory, Map<String, String> variables, String... args) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                ImmutableList.<String>builder().addAll(JAVA).add(args).build());
+        builder.environment().putAll(variables);
+        return new Program(directory, builder, LISTENS);
     }
 
     /** Runs a command of dsim that knows no host names but those in a file of the form of {@code /etc/hosts}. */

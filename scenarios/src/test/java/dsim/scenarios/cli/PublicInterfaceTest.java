@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dsim.scenarios.MainNetwork;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
@@ -110,8 +111,10 @@ class PublicInterfaceTest {
         Listing offered = new Listing();
 
         for (String call : Files.readAllLines(LISTINGS.resolve("calls.txt"))) {
-            Shell.Said said =
-                    Shell.in(directory).run(Splitter.on(' ').splitToList(call).toArray(String[]::new));
+            Shell.Said said = Shell.in(directory)
+                    .run(Splitter.on(' ')
+                            .splitToList(MainNetwork.orRegtest(call))
+                            .toArray(String[]::new));
             offered.add(call, "exit " + said.exitCode());
             if (call.endsWith("--json")) {
                 addFields(offered, call, "", json(said.out()));

@@ -25,11 +25,11 @@ class PythonNetworkIT {
     void seeAKilledPeerCloseInOrderUnlessItHadUnreadData() throws IOException {
         lab.write("a.py", "s = socket.create_server(('', 5000)); kept = s.accept(), s.accept(); time.sleep(99)");
         lab.write("b.py", """
-                idle, unread = (socket.create_connection(('localhost', 5000)) for _ in range(2))
-                unread.send(b'x')
-                print(idle.recv(1), socket.socket().connect_ex(('localhost', 5000)))
-                unread.recv(1)
-                """);
+            idle, unread = (socket.create_connection(('localhost', 5000)) for _ in range(2))
+            unread.send(b'x')
+            print(idle.recv(1), socket.socket().connect_ex(('localhost', 5000)))
+            unread.recv(1)
+            """);
 
         lab.run(PAIR + "faults: [{at: 1s, crash: a}]")
                 .assertSays(1, "b: b'' 111", "b raised ConnectionResetError", "at b.py:5");
@@ -40,7 +40,8 @@ class PythonNetworkIT {
         lab.write("a.py", "s = socket.create_server(('', 5000)); print(s.accept()[0].recv(99))");
         lab.write(
                 "b.py",
-                "time.sleep(2); c = socket.create_connection(('a', 5000), 1); c.send(b'one'); time.sleep(1); c.send(b'two')");
+                "time.sleep(2); c = socket.create_connection(('a', 5000), 1); c.send(b'one'); time.sleep(1);"
+                        + " c.send(b'two')");
 
         lab.run(PAIR + "faults: [{at: 1s, for: 5s, pause: a}]").assertSays(0, "6.000 s a: b'onetwo'");
     }
@@ -49,9 +50,9 @@ class PythonNetworkIT {
     void keepAConnectionThroughACutButOpenNone() throws IOException {
         lab.write("a.py", "s = socket.create_server(('', 5000)); print(s.accept()[0].recv(9))");
         lab.write("b.py", """
-                c = socket.create_connection(('a', 5000)); time.sleep(2); c.send(b'late')
-                print(socket.socket().connect_ex(('a', 5000)), round(time.process_time()))
-                """);
+            c = socket.create_connection(('a', 5000)); time.sleep(2); c.send(b'late')
+            print(socket.socket().connect_ex(('a', 5000)), round(time.process_time()))
+            """);
 
         lab.run("stop: {at: 300s}\n" + PAIR + "faults: [{at: 1s, for: 200s, cut: {between: [a, b]}}]")
                 .assertSays(0, "b: 110 129", "a: b'late'");
@@ -60,16 +61,16 @@ class PythonNetworkIT {
     @Test
     void loseAndDelaySingleMessagesByTheirNames() throws IOException {
         lab.write("a.py", """
-                u = socket.socket(type=socket.SOCK_DGRAM); u.bind(('', 5000)); s = socket.create_server(('', 5000))
-                slow, fast = s.accept()[0], s.accept()[0]
-                print(u.recv(9), [(c.recv(9), round(time.process_time())) for c in (fast, slow)])
-                """);
+            u = socket.socket(type=socket.SOCK_DGRAM); u.bind(('', 5000)); s = socket.create_server(('', 5000))
+            slow, fast = s.accept()[0], s.accept()[0]
+            print(u.recv(9), [(c.recv(9), round(time.process_time())) for c in (fast, slow)])
+            """);
         lab.write("b.py", """
-                for text in (b'SLOW', b'FAST'):
-                    socket.create_connection(('localhost', 5000)).send(text)
-                    socket.socket(type=socket.SOCK_DGRAM).sendto(b'PING ' + text, ('localhost', 5000))
-                    time.sleep(0.1)
-                """);
+            for text in (b'SLOW', b'FAST'):
+                socket.create_connection(('localhost', 5000)).send(text)
+                socket.socket(type=socket.SOCK_DGRAM).sendto(b'PING ' + text, ('localhost', 5000))
+                time.sleep(0.1)
+            """);
 
         lab.run(PAIR + "network: {order: any}\nfaults: [{lose: b->a PING#1}, {delay: {message: b->a SLOW#1, by: 3s}}]")
                 .assertSays(0, "b'PING FAST' [(b'FAST', 0), (b'SLOW', 3)]", "FAST 1, PING 2, SLOW 1");
@@ -92,11 +93,11 @@ class PythonNetworkIT {
     @Test
     void sharePortsOnlyWithHostsOfTheirOwn() throws IOException {
         lab.write("a.py", """
-                u = socket.socket(type=socket.SOCK_DGRAM); u.bind(('', 5000)); time.sleep(1)
-                u.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
-                u.sendto(socket.gethostname().encode(), ('<broadcast>', 5000))
-                print(sorted(u.recvfrom(9) for _ in range(2)))
-                """);
+            u = socket.socket(type=socket.SOCK_DGRAM); u.bind(('', 5000)); time.sleep(1)
+            u.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+            u.sendto(socket.gethostname().encode(), ('<broadcast>', 5000))
+            print(sorted(u.recvfrom(9) for _ in range(2)))
+            """);
 
         lab.run("nodes: {p: {python: a.py, count: 2}}").assertSays(1, "p2 raised OSError: [Errno 98]");
         lab.run("nodes: {p: {python: a.py, count: 2, host: ['vm{n}', '192.0.2.{n}']}}")
@@ -106,44 +107,44 @@ class PythonNetworkIT {
     @Test
     void askTheClockServerTheFeedAndTheBitcoinPeer() throws IOException {
         lab.write("a.py", """
-                import hashlib
-                print(socket.create_connection(('localhost', 8011)).recv(99)[:16])
-                u = socket.socket(type=socket.SOCK_DGRAM); u.bind((socket.gethostname(), 6000))
-                request = socket.inet_aton(u.getsockname()[0]) + struct.pack('>H', 6000)
-                socket.socket(type=socket.SOCK_DGRAM).sendto(request, ('localhost', 7000))
-                print('quotes', len(u.recv(4096)) % 32)
-                body = struct.pack('<i82x', 70015)
-                check = hashlib.sha256(hashlib.sha256(body).digest()).digest()
-                c = socket.create_connection(('seed.example', 8333))
-                c.send(struct.pack('<I12sI4s', 0xD9B4BEF9, b'version', len(body), check) + body)
-                print(c.recv(24)[4:11])
-                """);
+            import hashlib
+            print(socket.create_connection(('localhost', 8011)).recv(99)[:16])
+            u = socket.socket(type=socket.SOCK_DGRAM); u.bind((socket.gethostname(), 6000))
+            request = socket.inet_aton(u.getsockname()[0]) + struct.pack('>H', 6000)
+            socket.socket(type=socket.SOCK_DGRAM).sendto(request, ('localhost', 7000))
+            print('quotes', len(u.recv(4096)) % 32)
+            body = struct.pack('<i82x', 70015)
+            check = hashlib.sha256(hashlib.sha256(body).digest()).digest()
+            c = socket.create_connection(('seed.example', 18444))
+            c.send(struct.pack('<I12sI4s', 0xDAB5BFFA, b'version', len(body), check) + body)
+            print(c.recv(24)[4:11])
+            """);
 
         lab.run("""
-                nodes:
-                  clock: {run: time-server, params: {dialect: text, offset: 1h}}
-                  feed: {run: pricefeed, port: 7000}
-                  peer: {run: bitcoin-peer, host: seed.example, params: {short-chain: 3}}
-                  a: {python: a.py}
-                """).assertSays(0, "a: b'2000-01-01 01:00'", "a: quotes 0", "a: b'version'", "version 1");
+            nodes:
+              clock: {run: time-server, params: {dialect: text, offset: 1h}}
+              feed: {run: pricefeed, port: 7000}
+              peer: {run: bitcoin-peer, host: seed.example, params: {network: regtest, short-chain: 3}}
+              a: {python: a.py}
+            """).assertSays(0, "a: b'2000-01-01 01:00'", "a: quotes 0", "a: b'version'", "version 1");
     }
 
     @Test
     void countAnOkOnlyAsTheAnswerToAnElection() throws IOException {
         lab.write("a.py", """
-                s = socket.socket(type=2); s.bind(('', 7000))
-                while True: s.sendto(b'OK', s.recvfrom(99)[1])
-                """);
+            s = socket.socket(type=2); s.bind(('', 7000))
+            while True: s.sendto(b'OK', s.recvfrom(99)[1])
+            """);
         lab.write("b.py", """
-                s = socket.socket(type=2)
-                for verb in b'PROBE', b'elect', b'ELECTION', b'PROBE', b'Victory': s.sendto(verb, ('a', 7000)); s.recv(9)
-                input()
-                """);
+            s = socket.socket(type=2)
+            for verb in b'PROBE', b'elect', b'ELECTION', b'PROBE', b'Victory': s.sendto(verb, ('a', 7000)); s.recv(9)
+            input()
+            """);
 
         lab.run("""
-                nodes: {a: {python: a.py}, b: {python: b.py}}
-                expect: [{metric: election.messages, min: 5, max: 5}]
-                """).assertSays(0, "ELECTION 2", "OK 2", "COORDINATOR 1");
+            nodes: {a: {python: a.py}, b: {python: b.py}}
+            expect: [{metric: election.messages, min: 5, max: 5}]
+            """).assertSays(0, "ELECTION 2", "OK 2", "COORDINATOR 1");
     }
 
     @Test
@@ -159,24 +160,24 @@ class PythonNetworkIT {
     @Test
     void electWithTheMembersOfAGcd() throws IOException {
         lab.write("a.py", """
-                s = socket.create_server(('localhost', 0))
-                gcd = socket.create_connection(('localhost', 23600))
-                gcd.send(pickle.dumps(('JOIN', ((300, 1234567), s.getsockname()))))
-                members = pickle.loads(gcd.recv(999))
-                print('Victory')
-                for address in set(members.values()) - {s.getsockname()}:
-                    socket.create_connection(address).send(pickle.dumps(('COORDINATOR', members)))
-                while True:
-                    c = s.accept()[0]; c.recv(999); c.send(pickle.dumps('OK')); c.close()
-                """);
+            s = socket.create_server(('localhost', 0))
+            gcd = socket.create_connection(('localhost', 23600))
+            gcd.send(pickle.dumps(('JOIN', ((300, 1234567), s.getsockname()))))
+            members = pickle.loads(gcd.recv(999))
+            print('Victory')
+            for address in set(members.values()) - {s.getsockname()}:
+                socket.create_connection(address).send(pickle.dumps(('COORDINATOR', members)))
+            while True:
+                c = s.accept()[0]; c.recv(999); c.send(pickle.dumps('OK')); c.close()
+            """);
 
         lab.run("""
-                nodes:
-                  gcd: {run: gcd, params: {hosts: local, dialect: f19}}
-                  q: {run: gcd-bully, count: 2, params: {dialect: f19}}
-                  a: {python: a.py, start: {at: 3s}, watch: [{line: Victory, leader: self}]}
-                faults: [{at: 10s, crash: leader}]
-                expect: [{always: at-most-one-leader}, {finally: leader-agreed}]
-                """).assertSays(0, "crashed a", "q2 leads, and all live nodes know it");
+            nodes:
+              gcd: {run: gcd, params: {hosts: local, dialect: f19}}
+              q: {run: gcd-bully, count: 2, params: {dialect: f19}}
+              a: {python: a.py, start: {at: 3s}, watch: [{line: Victory, leader: self}]}
+            faults: [{at: 10s, crash: leader}]
+            expect: [{always: at-most-one-leader}, {finally: leader-agreed}]
+            """).assertSays(0, "crashed a", "q2 leads, and all live nodes know it");
     }
 }

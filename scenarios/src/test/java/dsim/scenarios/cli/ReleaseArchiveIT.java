@@ -105,22 +105,23 @@ class ReleaseArchiveIT {
     void givesNewProjectsTheSources() throws IOException, InterruptedException {
         String out = sh("dsim new library; dsim new algorithm my-own; find . -name '*-sources.jar'");
 
-        assertEquals(2, out.lines().filter(line -> line.endsWith("-sources.jar")).count(), out);
+        assertEquals(
+                2, out.lines().filter(line -> line.endsWith("-sources.jar")).count(), out);
         assertEquals(List.of("Actor"), entries("dsim-sources.jar", "dsim/actor/(Actor)\\.java"));
     }
 
     /** Both jars leave out the classes of libraries that seem unused. */
     @Test
     void hasTheLibrariesForSignaturesSocketsAndFiles() throws IOException, InterruptedException {
-        String library = "java -cp '" + home.resolve("lib/dsim-library.jar") + ":" + home.resolve("lib/dsim.jar")
-                + "' " + Main.class.getName();
+        String library = "java -cp '" + home.resolve("lib/dsim-library.jar") + ":" + home.resolve("lib/dsim.jar") + "' "
+                + Main.class.getName();
         for (String dsim : List.of("dsim", library)) {
             String out = sh("""
-                    DSIM run bitcoin-side-branch --set nodes.forger.params.tx=1 --json || test $? = 1
-                    DSIM serve bitcoin --network regtest --port 0 --for 1ms
-                    DSIM live gcd 127.0.0.1:1 || test $? = 4
-                    DSIM measure alpha --sizes 20 --csv alpha.csv
-                    """.replace("DSIM", dsim));
+                DSIM run bitcoin-side-branch --set nodes.forger.params.tx=1 --json || test $? = 1
+                DSIM serve bitcoin --network regtest --port 0 --for 1ms
+                DSIM live gcd 127.0.0.1:1 || test $? = 4
+                DSIM measure alpha --sizes 20 --csv alpha.csv
+                """.replace("DSIM", dsim));
 
             assertFalse(out.contains("NoClassDefFound") || out.contains("Exception"), out);
         }
@@ -149,10 +150,10 @@ class ReleaseArchiveIT {
 
         // Maven would keep using the library of an earlier build with the same version.
         String out = sh("""
-                dsim new library
-                mvn -B -f dsim-repository/*/*/*/*.pom org.codehaus.mojo:build-helper-maven-plugin:3.6.2:remove-project-artifact
-                mvn -B test
-                """);
+            dsim new library
+            mvn -B -f dsim-repository/*/*/*/*.pom org.codehaus.mojo:build-helper-maven-plugin:3.6.2:remove-project-artifact
+            mvn -B test
+            """);
 
         assertTrue(out.contains(block(page, "xml")) && out.contains("Tests run: 1, Failures: 0"), out);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.MainNetwork;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
@@ -49,6 +50,9 @@ class ReleasedScenariosTest {
     @MethodSource("released")
     void changeOnlyByADeclaredCorrection(Map<?, ?> stored) throws IOException, BrokenRecordException {
         String name = JsonReader.text(stored, "scenario");
+        if (name.startsWith("bitcoin") && !name.equals("bitcoin-side-branch")) {
+            MainNetwork.blocks();
+        }
         Scenario scenario = new ScenarioReader(AlgorithmRegistry.ofClassPath())
                 .read(name + ".yaml", ResourceLoader.folder(RELEASE.resolve("scenarios")), Overrides.none())
                 .orThrow();

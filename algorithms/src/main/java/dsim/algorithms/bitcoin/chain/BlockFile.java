@@ -25,6 +25,9 @@ import java.util.Optional;
  */
 public record BlockFile(Optional<BitcoinNetwork> network, ImmutableList<ByteBuffer> encoded) {
 
+    /** The file beside the block files of a node with the key for {@link #decoded}. */
+    public static final String KEY_FILE = "xor.dat";
+
     private static final int FRAME = 2 * Integer.BYTES;
 
     /**
@@ -44,6 +47,15 @@ public record BlockFile(Optional<BitcoinNetwork> network, ImmutableList<ByteBuff
         return network.isPresent()
                 ? framed(bytes, network.get())
                 : new BlockFile(network, ImmutableList.of(ByteBuffer.wrap(bytes)));
+    }
+
+    /** The content of a node's block file with some blocks. */
+    public static byte[] bytes(BitcoinNetwork network, Iterable<Block> blocks) {
+        ChainWriter out = new ChainWriter();
+        for (Block block : blocks) {
+            block.write(out.putInt(Integer.reverseBytes(network.magic())).putInt(block.size()));
+        }
+        return out.toByteArray();
     }
 
     /**

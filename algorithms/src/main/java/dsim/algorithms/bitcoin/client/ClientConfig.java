@@ -37,6 +37,9 @@ public record ClientConfig(
                 max = "10000000")
         int earlierBlocks,
 
+        @Param(value = "whether it goes on fetching earlier blocks when it has all spent outputs", byDefault = "false")
+        boolean allBlocks,
+
         Submission submission) {
 
     /**

@@ -45,7 +45,7 @@ public sealed interface ClientObservation extends Observation {
      * The client has received the block.
      *
      * @param peer the sender
-     * @param isLinked whether headers link the block to the genesis block; otherwise its height is not proven
+     * @param isLinked whether headers link the block to the genesis block
      * @param previous the header of the previous block, if known
      * @param medianTime the median time of the blocks before it, if known
      * @param next the header of the next block, if there is one

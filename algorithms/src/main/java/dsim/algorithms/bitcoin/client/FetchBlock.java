@@ -354,7 +354,7 @@ final class FetchBlock implements PeerTask {
 
     private void continueSearch() {
         int searched = wanted - searchedDownTo;
-        if (spent.areAllFound()) {
+        if (hasEnough()) {
             finish("");
         } else if (searchedDownTo <= 1) {
             finish("no earlier block contains the others");
@@ -370,6 +370,10 @@ final class FetchBlock implements PeerTask {
             int batch = Math.min(BATCH, 1 + BATCH_BYTES / block.orElseThrow().size());
             requestEarlierBlocks(Math.min(batch, Math.min(searchedDownTo - 1, config.earlierBlocks() - searched)));
         }
+    }
+
+    private boolean hasEnough() {
+        return spent.areAllFound() && !config.allBlocks();
     }
 
     private void requestEarlierBlocks(int count) {
@@ -392,7 +396,7 @@ final class FetchBlock implements PeerTask {
         earlierBytes += received.size();
         spent.search(received, height);
         outstanding--;
-        if (outstanding == 0 || spent.areAllFound() || earlierBytes > EARLIER_BYTES_MAX) {
+        if (outstanding == 0 || hasEnough() || earlierBytes > EARLIER_BYTES_MAX) {
             continueSearch();
         } else {
             connection.await(ClientTimer.EARLIER_BLOCKS_TIMEOUT, config.answerWithin());

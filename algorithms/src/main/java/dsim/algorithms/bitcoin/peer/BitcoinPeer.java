@@ -37,6 +37,7 @@ import dsim.algorithms.bitcoin.wire.BitcoinMessage.Version;
 import dsim.algorithms.bitcoin.wire.FrameError;
 import dsim.algorithms.bitcoin.wire.InventoryItem;
 import dsim.algorithms.bitcoin.wire.NetAddress;
+import dsim.algorithms.bitcoin.wire.Referral;
 import dsim.random.Rng;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -354,6 +355,9 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
             case MALFORMED_PAYLOAD -> Misbehavior.MALFORMED;
             case OVERSIZE, LIST_TOO_LONG -> Misbehavior.OVERSIZE;
         };
+        if (misbehavior == Misbehavior.WRONG_MAGIC_FIRST && config.replacesMain()) {
+            send(session, Referral.MESSAGE);
+        }
         onMisbehavior(session, misbehavior, frame.command(), frame.description());
     }
 

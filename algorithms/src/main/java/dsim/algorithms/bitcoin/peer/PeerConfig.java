@@ -3,6 +3,7 @@ package dsim.algorithms.bitcoin.peer;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
+import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -36,7 +37,12 @@ public record PeerConfig(
         boolean randomBytes,
 
         @Param(value = "whether it keeps only its last 288 blocks", byDefault = "false")
-        boolean pruned) {
+        boolean pruned,
+
+        @Param(
+                value = "whether it uses the port of main, and refers dsim's clients of main to regtest",
+                byDefault = "false")
+        boolean replacesMain) {
 
     public PeerConfig {
         if (shortChain.isPresent() && shortChain.getAsInt() > network.heightMax()) {
@@ -47,7 +53,12 @@ public record PeerConfig(
 
     /** The blocks that its nodes have at the start. */
     KnownChain chain() {
-        return new KnownChain(
-                network.network(), network.blocks().subList(0, shortChain.orElse(network.heightMax()) + 1));
+        int height = shortChain.orElse(network.heightMax());
+        return new KnownChain(network.network(), network.atLeastTo(height).subList(0, height + 1));
+    }
+
+    /** The port where a live node listens by default. */
+    public int port() {
+        return (replacesMain ? BitcoinNetwork.MAIN : network.network()).port();
     }
 }

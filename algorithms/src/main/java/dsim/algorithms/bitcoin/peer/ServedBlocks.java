@@ -14,12 +14,12 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
-/** The real chains that are included in dsim. Text files beside them document their sources. */
+/** The real chains that nodes can serve. Text files beside them document their sources. */
 @SuppressWarnings("ImmutableEnumChecker") // the blocks are read once
 public enum ServedBlocks {
 
-    /** Heights 0 to 4312 of the main network. */
-    MAIN(BitcoinNetwork.MAIN, 4312),
+    /** Heights 0 to 4312 of the main network; see {@link MainBlocks}. */
+    MAIN(BitcoinNetwork.MAIN, MainBlocks.HEIGHT),
     /** Heights 0 to 351 of a regtest chain with witness commitments; block 151 has 6 transactions. */
     REGTEST(BitcoinNetwork.REGTEST, 351),
     /**
@@ -37,20 +37,13 @@ public enum ServedBlocks {
     }
 
     private ImmutableList<Block> read() {
-        try {
-            return BlockFile.of(file()).blocks();
-        } catch (MalformedMessageException e) {
-            throw new AssertionError(this + " is malformed", e);
-        }
-    }
-
-    /** The blocks as a file, see {@link BlockFile}. */
-    public byte[] file() {
         String resource = this + ".blk.gz";
         try (InputStream packed = Objects.requireNonNull(ServedBlocks.class.getResourceAsStream(resource), resource)) {
-            return new GZIPInputStream(packed).readAllBytes();
+            return BlockFile.of(new GZIPInputStream(packed).readAllBytes()).blocks();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (MalformedMessageException e) {
+            throw new AssertionError(this + " is malformed", e);
         }
     }
 
@@ -62,8 +55,14 @@ public enum ServedBlocks {
         return heightMax;
     }
 
-    public ImmutableList<Block> blocks() {
-        return blocks.get();
+    /**
+     * The blocks by height.
+     *
+     * @param height of the highest one that is needed; there may be more
+     * @throws java.util.MissingResourceException if that block of the main network is not on this machine
+     */
+    public ImmutableList<Block> atLeastTo(int height) {
+        return this == MAIN ? MainBlocks.found().atLeastTo(height) : blocks.get();
     }
 
     /** The name in scenario files, such as {@code regtest-presegwit}. */

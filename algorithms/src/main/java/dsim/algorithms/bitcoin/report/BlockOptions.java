@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Script;
+import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.script.Payee;
 import dsim.algorithms.bitcoin.tamper.Step;
 import java.util.Locale;
@@ -61,7 +62,10 @@ public record BlockOptions(
         boolean yesOnMain,
 
         @Param(value = "lists all transactions, not only the first ones", byDefault = "false")
-        boolean all) {
+        boolean all,
+
+        @Param(value = "saves the first blocks of main for scenarios and serve", byDefault = "false")
+        boolean saveBlocks) {
 
     /** Student ids select one of so many heights. */
     private static final int HEIGHTS = 10_000;
@@ -76,10 +80,21 @@ public record BlockOptions(
             throw new IllegalArgumentException("--modulo requires --su-id");
         } else if (noTamper && (tx.isPresent() || to.isPresent() || mine || submit)) {
             throw new IllegalArgumentException("--no-tamper excludes --tx, --to, --mine and --submit");
+        } else if (saveBlocks
+                && (height.isPresent()
+                        || suId.isPresent()
+                        || index.isPresent()
+                        || submit
+                        || network.orElse(BitcoinNetwork.MAIN) != BitcoinNetwork.MAIN)) {
+            throw new IllegalArgumentException(
+                    "--save-blocks excludes --height, --su-id, --index, --submit and other networks than main");
         }
     }
 
     OptionalInt wantedHeight() {
+        if (saveBlocks) {
+            return OptionalInt.of(MainBlocks.HEIGHT);
+        }
         return suId.isPresent() ? OptionalInt.of((int) (suId.get() % modulo.orElse(HEIGHTS))) : height;
     }
 
@@ -105,7 +120,7 @@ public record BlockOptions(
             throw new IllegalArgumentException("--index requires --offline FILE");
         } else if (submit && !of.hasTrivialWork() && !yesOnMain) {
             throw new IllegalArgumentException("--submit sends an invalid block to nodes of " + of
-                    + ", which may ban this host: add --yes-on-main to confirm");
+                    + ", which may ban this host: add --yes-on-main to confirm, or --network regtest");
         }
         String nodes = peers.orElse(ImmutableList.of()).stream()
                 .map(peer -> "'" + address(peer, of).toString().replace("'", "''") + "'")
@@ -128,6 +143,7 @@ public record BlockOptions(
                       output: %d
                       to: %s
                       show: [%s]
+                      all-blocks: %b
                 """,
                 of,
                 nodes,
@@ -135,7 +151,8 @@ public record BlockOptions(
                 tx.isPresent() ? tx.getAsInt() : "any",
                 output,
                 payee(of),
-                submit ? steps : "");
+                submit ? steps : "",
+                saveBlocks);
     }
 
     /** A name or an IP address of either version, with or without a port. */

@@ -16,9 +16,15 @@ import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
 import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
+import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.validation.ChainContext;
 import dsim.algorithms.bitcoin.validation.Coin;
 import dsim.algorithms.bitcoin.validation.Coins;
+import dsim.algorithms.bitcoin.wire.BitcoinMessage;
+import dsim.algorithms.bitcoin.wire.BitcoinMessage.BlockMessage;
+import dsim.algorithms.bitcoin.wire.BitcoinMessage.Headers;
+import dsim.algorithms.bitcoin.wire.BitcoinMessage.InvalidFrame;
+import dsim.algorithms.bitcoin.wire.Referral;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -54,16 +60,63 @@ public final class FetchReport implements LiveObserver {
             Column.below("sentence", "details"));
     private final List<ImmutableMap<String, ?>> deprecatedReactions = new ArrayList<>();
     private Optional<Fetched> fetched = Optional.empty();
+    private HeightEvidence evidence;
+    private final SavedBlocks saved = new SavedBlocks();
+    private boolean isReferred;
     private boolean isDone;
 
     public FetchReport(BlockOptions options, BitcoinNetwork network) {
         this.options = options;
         this.network = network;
+        this.evidence = newEvidence();
+    }
+
+    private HeightEvidence newEvidence() {
+        return new HeightEvidence(network, options.wantedHeight().orElse(0));
+    }
+
+    @Override
+    public Optional<String> note() {
+        return network == BitcoinNetwork.REGTEST && options.network().isEmpty()
+                ? Optional.of(
+                        "fetches the block from the regtest chain, which the peer serves in place of the main network")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> retryWith() {
+        return isReferred && options.network().isEmpty() && !options.saveBlocks() && isPayeeOfRegtest()
+                ? Optional.of("network=regtest")
+                : Optional.empty();
+    }
+
+    private boolean isPayeeOfRegtest() {
+        try {
+            options.payee(BitcoinNetwork.REGTEST);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private void onDelivery(BitcoinMessage message) {
+        if (message instanceof Headers headers) {
+            evidence.add(headers.headers());
+        } else if (message instanceof BlockMessage delivered && options.saveBlocks()) {
+            saved.add(delivered.block());
+        } else if (message instanceof InvalidFrame frame) {
+            isReferred |= Referral.is(frame);
+        }
     }
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof PeerFailed failed) {
+        if (event.subject() instanceof BitcoinMessage message) {
+            if (event.kind() == TraceEvent.Kind.DELIVER && fetched.isEmpty()) {
+                onDelivery(message);
+            }
+        } else if (event.subject() instanceof PeerFailed failed) {
+            evidence = newEvidence();
             failures.add(failed);
         } else if (event.subject() instanceof Connected connected) {
             userAgents.put(connected.peer(), connected.userAgent());
@@ -94,7 +147,7 @@ public final class FetchReport implements LiveObserver {
     @Override
     public Optional<String> failure() {
         return fetched.isPresent()
-                ? Optional.empty()
+                ? fetched.filter(block -> options.saveBlocks()).flatMap(this::shortage)
                 : Optional.of(failures.stream()
                         .map(failed -> failed.peer() + " (" + failed.failure().word() + "): " + failed.sentence())
                         .collect(Collectors.joining(
@@ -104,8 +157,18 @@ public final class FetchReport implements LiveObserver {
                                 "")));
     }
 
+    private Optional<String> shortage(Fetched block) {
+        return saved.verified().isPresent()
+                ? Optional.empty()
+                : Optional.of(block.peer() + " did not deliver all blocks of the main network up to height "
+                        + MainBlocks.HEIGHT + " intact: try another peer");
+    }
+
     @Override
     public Optional<Document> report(ProgressListener progress) {
+        if (options.saveBlocks()) {
+            return saved.verified().map(SavedBlocks::save);
+        }
         return fetched.map(block -> new BlockReport(options, block.block(), context(block))
                 .next(block.next())
                 .reactions(reactions.build())
@@ -153,13 +216,7 @@ public final class FetchReport implements LiveObserver {
                 Facts.fact("peer", block.peer()),
                 new Fact("user-agent", "user agent", userAgents.getOrDefault(block.peer(), "")),
                 new Fact("linked", "", block.isLinked()),
-                new Fact(
-                        "",
-                        "height",
-                        block.isLinked()
-                                ? "proven: " + block.height() + " headers with proof of work link it to the"
-                                        + " genesis block"
-                                : "not proven: the peer sent no headers"),
+                new Fact("", "height", evidence.of(block)),
                 new Fact(
                         "spent-outputs",
                         "spent outputs",

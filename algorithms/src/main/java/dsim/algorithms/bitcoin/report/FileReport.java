@@ -2,7 +2,9 @@ package dsim.algorithms.bitcoin.report;
 
 import dsim.algorithm.InputFile;
 import dsim.algorithm.ProgressListener;
+import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.BlockFile;
+import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.codec.MalformedMessageException;
 import dsim.document.Document;
@@ -12,17 +14,15 @@ import java.util.OptionalInt;
 /** Reports on a block from a file. */
 public final class FileReport {
 
-    /** The name of the blocks that are included in dsim. */
+    /** The name of the blocks that dsim serves. */
     private static final String SHIPPED = "shipped";
-
-    private static final String KEY_FILE = "xor.dat";
 
     private FileReport() {}
 
     /**
      * Creates the report.
      *
-     * @param file a block or a node's block file; {@value #SHIPPED} for the blocks that are included in dsim
+     * @param file a block or a node's block file; {@value #SHIPPED} for the blocks that dsim serves
      * @throws IllegalArgumentException if the file has no such block
      */
     public static Document of(BlockOptions options, InputFile file, ProgressListener progress) {
@@ -30,12 +30,15 @@ public final class FileReport {
             throw new IllegalArgumentException("--submit requires a peer");
         }
         boolean isShipped = file.name().equals(SHIPPED);
-        Optional<byte[]> key = isShipped ? Optional.empty() : file.sibling(KEY_FILE);
-        byte[] content = isShipped ? ServedBlocks.MAIN.file() : file.bytes();
+        Optional<byte[]> key = isShipped ? Optional.empty() : file.sibling(BlockFile.KEY_FILE);
+        byte[] content = isShipped ? shipped(options) : file.bytes();
         boolean hasMagic = false;
         try {
             BlockFile blocks = BlockFile.of(BlockFile.decoded(content, key.orElse(new byte[0])));
             hasMagic = blocks.network().isPresent();
+            if (options.saveBlocks()) {
+                return SavedBlocks.save(MainBlocks.verified(blocks));
+            }
             FileChain chain = FileChain.of(blocks, options.network());
             int index = index(chain, options);
             return new BlockReport(options, chain.block(index), chain.context(index, options.wantedHeight()))
@@ -46,10 +49,18 @@ public final class FileReport {
                     e.getMessage()
                             + (hasMagic || key.isPresent()
                                     ? ""
-                                    : "; a block file of a current node can be read only with the file " + KEY_FILE
-                                            + " beside it"),
+                                    : "; a block file of a current node can be read only with the file "
+                                            + BlockFile.KEY_FILE + " beside it"),
                     e);
         }
+    }
+
+    private static byte[] shipped(BlockOptions options) {
+        ServedBlocks served = options.network().equals(Optional.of(BitcoinNetwork.REGTEST))
+                ? ServedBlocks.REGTEST
+                : ServedBlocks.MAIN;
+        int height = options.wantedHeight().orElse(options.index().orElse(0));
+        return BlockFile.bytes(served.network(), served.atLeastTo(Math.min(height, served.heightMax())));
     }
 
     private static int index(FileChain chain, BlockOptions options) throws MalformedMessageException {

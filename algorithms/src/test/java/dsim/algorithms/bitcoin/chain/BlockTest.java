@@ -15,11 +15,15 @@ import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
 import dsim.testkit.SeededTest;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks of real chains are read and written byte for byte, and are what their hashes promise. */
 class BlockTest {
@@ -40,47 +44,39 @@ class BlockTest {
         }
     }
 
-    @Test
-    void isEncodedAsInTheFilesOfNodes() throws MalformedMessageException {
-        for (String file : List.of("chain-segwit-0-351.blk", "chain-presegwit-0-351.blk")) {
-            byte[] bytes = RealBlocks.bytes(file);
-            ChainWriter again = new ChainWriter();
+    @ParameterizedTest
+    @ValueSource(strings = {"regtest.blk.gz", "regtest-presegwit.blk.gz"})
+    void isEncodedAsInTheFilesOfNodes(String file) throws IOException, MalformedMessageException {
+        try (InputStream in = new GZIPInputStream(ServedBlocks.class.getResourceAsStream(file))) {
+            byte[] bytes = in.readAllBytes();
 
-            for (Block block : BlockFile.of(bytes).blocks()) {
-                again.putInt(Integer.reverseBytes(BitcoinNetwork.REGTEST.magic()))
-                        .putInt(block.size());
-                block.write(again);
-            }
-
-            assertArrayEquals(bytes, again.toByteArray());
+            assertArrayEquals(
+                    bytes,
+                    BlockFile.bytes(BitcoinNetwork.REGTEST, BlockFile.of(bytes).blocks()));
         }
     }
 
-    @Test
-    void hasTheHashesOfItsContent() {
-        Stream.of(
-                        ServedBlocks.MAIN.blocks().stream(),
-                        RealBlocks.segwitChain().stream(),
-                        RealBlocks.oldChain().stream())
-                .flatMap(blocks -> blocks)
-                .forEach(block -> {
-                    MerkleTree tree = block.merkleTree();
+    @ParameterizedTest
+    @EnumSource(ServedBlocks.class)
+    void hasTheHashesOfItsContent(ServedBlocks served) {
+        for (Block block : RealBlocks.chain(served)) {
+            MerkleTree tree = block.merkleTree();
 
-                    assertEquals(block.header().merkleRoot(), tree.root());
-                    assertFalse(tree.isAmbiguous());
-                    assertTrue(block.header().hasProofOfWork());
-                    assertTrue(block.transactions().get(0).isCoinbase());
-                });
+            assertEquals(block.header().merkleRoot(), tree.root());
+            assertFalse(tree.isAmbiguous());
+            assertTrue(block.header().hasProofOfWork());
+            assertTrue(block.transactions().get(0).isCoinbase());
+        }
     }
 
-    @Test
-    void linksToThePreviousBlock() {
-        for (ImmutableList<Block> chain :
-                List.of(ServedBlocks.MAIN.blocks(), RealBlocks.segwitChain(), RealBlocks.oldChain())) {
-            for (int height = 1; height < chain.size(); height++) {
-                assertEquals(
-                        chain.get(height - 1).hash(), chain.get(height).header().previous());
-            }
+    @ParameterizedTest
+    @EnumSource(ServedBlocks.class)
+    void linksToThePreviousBlock(ServedBlocks served) {
+        ImmutableList<Block> chain = RealBlocks.chain(served);
+
+        for (int height = 1; height < chain.size(); height++) {
+            assertEquals(
+                    chain.get(height - 1).hash(), chain.get(height).header().previous());
         }
     }
 
@@ -96,10 +92,14 @@ class BlockTest {
 
     @Test
     void hasThePublishedHashes() { // SOURCES.md, two explorers, four programs
-        assertEquals(4313, ServedBlocks.MAIN.blocks().size());
+        assertEquals(4313, RealBlocks.chain(ServedBlocks.MAIN).size());
         assertEquals(
                 "00000000a9da635727dce622d78361b153ce3334e6a60d4377fad529abfc7863",
                 RealBlocks.main(4312).hash().toString());
+    }
+
+    @Test
+    void hasTheHashesThatTheNodeReported() { // SOURCES.md
         assertEquals(
                 "7be72a79f12ea97957011b272b5d274ac73caa2df777723ae476cffc2bfc15ea",
                 RealBlocks.segwitChain().get(351).hash().toString());

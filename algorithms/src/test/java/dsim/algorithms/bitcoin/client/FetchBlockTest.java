@@ -407,6 +407,7 @@ class FetchBlockTest {
                 config.blockWithin(),
                 config.verdictWithin(),
                 100,
+                false,
                 BitcoinWorld.NO_SUBMISSION);
         BitcoinWorld world = world().peer("p", BitcoinWorld.node(NodeProfile.CORE, ServedBlocks.MAIN, 200))
                 .client("all", config)

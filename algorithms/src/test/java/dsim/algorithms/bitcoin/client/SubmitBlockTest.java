@@ -47,7 +47,7 @@ class SubmitBlockTest {
         for (int i = 0; ; i++) {
             Script script = Script.ofHex("76a914" + String.format(Locale.ROOT, "%040x", i) + "88ac");
             ImmutableList<Variant> offers = forgery(chain, transaction, script, ImmutableList.of(Step.MERKLE_FIXED))
-                    .apply(chain.blocks().get(HEIGHT));
+                    .apply(RealBlocks.chain(chain).get(HEIGHT));
             if (!offers.get(0).block().header().hasProofOfWork()) {
                 return script;
             }
@@ -79,6 +79,7 @@ class SubmitBlockTest {
                         fetch.blockWithin(),
                         fetch.verdictWithin(),
                         fetch.earlierBlocks(),
+                        false,
                         new Submission(
                                 Optional.empty(), Optional.of(BitcoinWorld.at(to)), OptionalInt.empty(), 0, "51")),
                 offers);

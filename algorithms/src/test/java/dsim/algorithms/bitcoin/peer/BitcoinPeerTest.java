@@ -8,6 +8,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.BitcoinWorld;
+import dsim.algorithms.bitcoin.RealBlocks;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.ChainWriter;
 import dsim.algorithms.bitcoin.chain.Hash256;
@@ -139,7 +140,7 @@ class BitcoinPeerTest {
     @CsvSource({"core", "knots", "btcd", "bcoin"})
     void sendsTheWholeBlockInsteadOfACompactOne(String family) {
         Actor<BitcoinMessage, PeerTimer> node = met(family);
-        Hash256 known = ServedBlocks.MAIN.blocks().get(3).hash();
+        Hash256 known = RealBlocks.chain(ServedBlocks.MAIN).get(3).hash();
 
         node.onMessage(CALLER, new GetData(ImmutableList.of(new InventoryItem(4, known))));
 
@@ -168,7 +169,8 @@ class BitcoinPeerTest {
     }
 
     private static InventoryItem block(int height) {
-        return InventoryItem.block(ServedBlocks.MAIN.blocks().get(height).hash());
+        return InventoryItem.block(
+                RealBlocks.chain(ServedBlocks.MAIN).get(height).hash());
     }
 
     @ParameterizedTest

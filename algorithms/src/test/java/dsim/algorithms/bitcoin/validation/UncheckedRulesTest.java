@@ -3,12 +3,11 @@ package dsim.algorithms.bitcoin.validation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithms.bitcoin.RealBlocks;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
-import dsim.algorithms.bitcoin.chain.BlockFile;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxIn;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.codec.MalformedMessageException;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ class UncheckedRulesTest {
     @CsvSource({"2, 10, 419328, true", "1, 10, 419328, false", "2, 0x8000000a, 419328, false", "2, 10, 419327, false"})
     void nameRelativeLocksWhereABlockHasThem(int version, long sequence, int height, boolean isNamed)
             throws MalformedMessageException {
-        Block real = BlockFile.of(ServedBlocks.MAIN.file()).block(170);
+        Block real = RealBlocks.main(170);
         TxIn input = real.transactions().get(1).inputs().get(0);
         Transaction locked = new Transaction(
                 version,

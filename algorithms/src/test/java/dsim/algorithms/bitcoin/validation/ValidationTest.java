@@ -20,7 +20,7 @@ class ValidationTest {
 
     @Test
     void acceptsTheFirstBlocksOfTheMainNetwork() {
-        assertEquals(247, inputsCheckedOf(ServedBlocks.MAIN.blocks(), BitcoinNetwork.MAIN));
+        assertEquals(247, inputsCheckedOf(RealBlocks.chain(ServedBlocks.MAIN), BitcoinNetwork.MAIN));
     }
 
     @Test

@@ -259,10 +259,8 @@ public final class PageCompiler {
         set(tool, "setTargetDirectory", work.toFile());
         set(tool, "setTargetFileName", RESULT);
         set(tool, "setTargetType", constant("org.teavm.tooling.TeaVMTargetType", "WEBASSEMBLY_GC"));
-        set(
-                tool,
-                "setOptimizationLevel",
-                constant("org.teavm.vm.TeaVMOptimizationLevel", System.getProperty("lvl", "ADVANCED")));
+        // SIMPLE would save a tenth of the time, and make every page a seventh larger.
+        set(tool, "setOptimizationLevel", constant("org.teavm.vm.TeaVMOptimizationLevel", "ADVANCED"));
         set(tool, "setStrict", true); // else array bounds are not checked
         set(tool, "setObfuscated", !IS_DEBUG);
         set(tool, "setMainClass", PAGE.replace('/', '.') + "Exports");

@@ -1,6 +1,9 @@
 package dsim.scenarios.cli.console;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.MissingResourceException;
 
 /** Thrown if the command line is invalid, before anything is run. The message is shown to the user. */
 public final class UsageException extends RuntimeException {
@@ -22,6 +25,22 @@ public final class UsageException extends RuntimeException {
     public UsageException(String message, ImmutableList<String> lines) {
         super(message, null, false, false);
         this.lines = lines;
+    }
+
+    /**
+     * The refusal of a run whose algorithm lacks data.
+     *
+     * @param missing its message has a sentence, and in each further line a command {@code dsim ...} that gets the data
+     */
+    public static UsageException of(MissingResourceException missing, Invocation call) {
+        List<String> lines = Splitter.on('\n').splitToList(String.valueOf(missing.getMessage()));
+        return new UsageException(
+                lines.get(0),
+                lines.stream()
+                        .skip(1)
+                        .map(line -> call.with(line.replaceFirst("^dsim ", "").split(" "))
+                                .toString())
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     ImmutableList<String> lines() {

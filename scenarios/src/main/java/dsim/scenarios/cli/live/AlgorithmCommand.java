@@ -38,6 +38,7 @@ import dsim.trace.TraceSink;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -68,6 +69,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
     private final ModeOptions<C, O> options;
     private final LiveOptions live = new LiveOptions();
     private final ReportOptions files = new ReportOptions();
+    private final List<String> settings = new ArrayList<>();
     private final OptionSpec trace =
             OptionSpec.builder("--trace").type(boolean.class).hidden(true).build();
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
@@ -129,6 +131,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         ImmutableMap<String, Tree> given =
                 options.given(console, spec.commandLine().getParseResult());
         requireSource(given);
+        settings.addAll(List.of(spec.commandLine().getParseResult().matchedOptionValue(SET, new String[0])));
         O further = usage(() -> options.further(given));
         Optional<InputFile> file = value(OFFLINE).map(name -> new InputFile(console, name, FILE_MEBIBYTES, ""));
         mode.files()
@@ -145,7 +148,11 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             }
         }
         long seed = live.seed(console);
-        return run(session, forTransport(given, seed), file, seed);
+        ImmutableMap<String, Tree> values = forTransport(given, seed);
+        int exitCode = run(session, values, file, seed);
+        Optional<String> retry = session.retryWith();
+        retry.ifPresent(settings::add);
+        return retry.isPresent() ? run(new LiveSession(console, live, files), values, file, seed) : exitCode;
     }
 
     /** The values on the command line, with IP addresses for host names if the transport needs them. */
@@ -208,6 +215,8 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             return content.get();
         } catch (IllegalArgumentException e) {
             throw new UsageException(file.name() + ": " + e.getMessage());
+        } catch (UncheckedIOException e) {
+            throw new UsageException(IoErrors.of(e));
         }
     }
 
@@ -241,9 +250,7 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
                         param.label() + " is missing: " + param.parameter().doc());
             }
         }
-        for (String set : spec.commandLine().getParseResult().matchedOptionValue(SET, new String[0])) {
-            scenario.set("params." + set);
-        }
+        settings.forEach(set -> scenario.set("params." + set));
         return scenario;
     }
 

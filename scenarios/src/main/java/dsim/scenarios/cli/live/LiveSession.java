@@ -32,6 +32,7 @@ import dsim.scenarios.live.Recorder;
 import dsim.scenarios.run.RunReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ final class LiveSession {
     private Optional<String> dialects = Optional.empty();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
+    private Optional<String> retry = Optional.empty();
 
     /**
      * Creates a session.
@@ -138,6 +140,10 @@ final class LiveSession {
             Optional<String> failure = interruption.isWanted()
                     ? Optional.empty()
                     : observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
+            retry = failure.flatMap(what -> observer.retryWith());
+            if (retry.isPresent()) {
+                return ExitCode.UNREACHABLE;
+            }
             int exitCode = print(with(recorder, report(result, wallMillis, diagram, failure, interruption)));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
@@ -153,6 +159,18 @@ final class LiveSession {
             log.ifPresent(LogFile::close);
             recorder.ifPresent(LiveSession::close);
         }
+    }
+
+    /** The setting for a second run, if the observer has asked for one in place of a report. Deletes the first recording. */
+    Optional<String> retryWith() {
+        if (retry.isPresent() && !options.recordName().isEmpty()) {
+            try {
+                Files.delete(console.directory().resolve(options.recordName()));
+            } catch (IOException e) {
+                throw new UsageException("'" + options.recordName() + "' cannot be replaced: " + IoErrors.of(e));
+            }
+        }
+        return retry;
     }
 
     private static void close(Recorder recorder) {

@@ -133,8 +133,8 @@ final class SparkConnection {
         }
         throw new UsageException(
                 home.isEmpty()
-                        ? "--on needs Apache Spark, which is not part of dsim: install the version that the cluster runs,"
-                                + " and set " + HOME + " to its directory"
+                        ? "--on needs Apache Spark, which is not part of dsim: install the version that the cluster"
+                                + " runs, and set " + HOME + " to its directory"
                         : "there is no Spark in " + directory + ": set " + HOME
                                 + " to the directory whose folder 'jars' has spark-core");
     }

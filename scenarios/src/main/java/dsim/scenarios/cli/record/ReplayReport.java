@@ -15,8 +15,10 @@ import dsim.live.Step;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.run.Replay;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.stored.Results;
 import dsim.trace.Digest;
 import java.util.List;
+import java.util.MissingResourceException;
 import java.util.Optional;
 
 /** Builds the report of a replay that differs from its record. */
@@ -66,6 +68,29 @@ public final class ReplayReport {
                         .orElseThrow(),
                 sections.build(),
                 divergence);
+    }
+
+    /** What a record contains, for one whose algorithm lacks the data for a replay. */
+    public static Document ofStored(RecordedRun run, MissingResourceException missing) {
+        Results results = run.stored().results();
+        Facts facts = Facts.of(
+                "",
+                "",
+                Facts.fact("recorded", run(run.record().marks(), run.record().digest())),
+                Facts.fact("by", RecordedRun.versions(run.stored().origin())),
+                Facts.fact("needs", missing.getKey()));
+        List<Results.Key> keys = results.values().keySet().stream()
+                .filter(key -> !results.get(key).equals(Optional.empty()))
+                .toList();
+        Table values = Table.of("results", "Recorded results", keys)
+                .words("name", "name", key -> key)
+                .numbers("recorded", "recorded", results::shown)
+                .build();
+        return Document.of(
+                run.record().plan().name() + ": the record, without a replay",
+                Status.INCONCLUSIVE,
+                "these are the stored results; the replay that would verify them needs data that are missing",
+                List.of(facts, values));
     }
 
     private static Document document(String name, String summary, List<Section> sections, Divergence divergence) {
