@@ -57,7 +57,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.1.8</jackson.version>
     <snakeyaml-engine.version>3.1.1</snakeyaml-engine.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
     <asm.version>9.11.1</asm.version>
     <teavm.version>0.16.0</teavm.version>

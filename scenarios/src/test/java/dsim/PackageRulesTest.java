@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -12,14 +13,18 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.google.common.collect.ImmutableList;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The allowed dependencies between the packages of all modules. */
 @AnalyzeClasses(packages = "dsim", importOptions = DoNotIncludeTests.class)
@@ -94,6 +99,33 @@ class PackageRulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dsim.scenarios.stored.migration");
+
+    /** The classes whose released signatures have a deprecated type. */
+    private static final ImmutableList<String> BRIDGES = ImmutableList.of(
+            "dsim.actor.Actor",
+            "dsim.actor.Context",
+            "dsim.check.Eventually",
+            "dsim.fault.FaultReport",
+            "dsim.live.LiveSummary",
+            "dsim.network.Network",
+            "dsim.random.Rng",
+            "dsim.random.StreamKey",
+            "dsim.scenarios.run.ScenarioRun");
+
+    /** Deprecated types stay in {@code src/compat}. */
+    @ArchTest
+    static final ArchRule NO_DEPRECATED_TYPES = noClasses()
+            .that(describe("are in src/main and no bridges", PackageRulesTest::isCurrent))
+            .should()
+            .dependOnClassesThat(resideInAPackage("dsim..").and(annotatedWith(Deprecated.class)));
+
+    private static boolean isCurrent(JavaClass type) {
+        String outermost = type.getName().replaceAll("\\$.*", "");
+        return !BRIDGES.contains(outermost)
+                && Stream.of("sim-core", "reports", "algorithms", "scenarios")
+                        .map(module -> Path.of("..", module, "src/main/java", outermost.replace('.', '/') + ".java"))
+                        .anyMatch(Files::exists);
+    }
 
     private static ArchRule importsGoOneWay() {
         List<ArchRule> rules = new ArrayList<>();

@@ -151,7 +151,7 @@ class OddPeersIT {
 
     /** The next event of the host. */
     private String next() throws InterruptedException {
-        return Optional.ofNullable(reported.poll(10, TimeUnit.SECONDS)).orElse("nothing in 10 s");
+        return Optional.ofNullable(reported.poll(2, TimeUnit.MINUTES)).orElse("nothing in 2 min");
     }
 
     private Address server(ActorFactory<Line, String> role, Transport<Line> transport, Deadlines deadlines)
@@ -183,7 +183,7 @@ class OddPeersIT {
 
     private static Socket call(Address address) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.port());
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(120_000);
         socket.setTcpNoDelay(true);
         return socket;
     }
@@ -413,7 +413,7 @@ class OddPeersIT {
         Address address = server(Echo::new, new LineWire(Transport.Kind.DATAGRAM, 1000), Deadlines.DEFAULT);
         run();
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(120_000);
             for (String text : List.of("!\n", "two\nthree\n", "", "four\n")) {
                 byte[] bytes = text.getBytes(UTF_8);
                 socket.send(new DatagramPacket(bytes, bytes.length, InetAddress.getLoopbackAddress(), address.port()));

@@ -1,8 +1,5 @@
 package dsim.algorithms.gcd;
 
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Answering;
-import dsim.algorithms.gcd.MessageFormat.Asking;
 import java.util.Arrays;
 import java.util.Optional;
 

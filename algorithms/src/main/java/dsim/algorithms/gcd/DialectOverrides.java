@@ -1,9 +1,6 @@
 package dsim.algorithms.gcd;
 
 import dsim.algorithm.Param;
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Answering;
-import dsim.algorithms.gcd.MessageFormat.Asking;
 import java.util.Optional;
 
 /** Single verbs and shapes that replace those of a {@link Dialect}. A shape given here is used with every peer. */

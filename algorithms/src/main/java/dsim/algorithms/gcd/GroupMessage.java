@@ -66,12 +66,12 @@ public sealed interface GroupMessage {
             Optional<ProcessId> from,
             Optional<ProcessId> to,
             ImmutableMap<ProcessId, Address> members,
-            Optional<MessageFormat.Asking> shape)
+            Optional<Asking> shape)
             implements GroupMessage {
 
         /** Whether the sender expects the answer on a new connection to its listener. */
         boolean callsBack() {
-            return shape.filter(used -> used == MessageFormat.Asking.TRIPLE || used == MessageFormat.Asking.IDENTITY)
+            return shape.filter(used -> used == Asking.TRIPLE || used == Asking.IDENTITY)
                     .isPresent();
         }
     }
@@ -81,8 +81,7 @@ public sealed interface GroupMessage {
      *
      * @param shape of the message; empty: that of the sender's format
      */
-    record Ok(
-            Optional<ProcessId> from, ImmutableMap<ProcessId, Address> members, Optional<MessageFormat.Answering> shape)
+    record Ok(Optional<ProcessId> from, ImmutableMap<ProcessId, Address> members, Optional<Answering> shape)
             implements GroupMessage {}
 
     /**
@@ -97,7 +96,7 @@ public sealed interface GroupMessage {
             Optional<ProcessId> leader,
             Optional<ProcessId> to,
             ImmutableMap<ProcessId, Address> members,
-            Optional<MessageFormat.Announcing> shape)
+            Optional<Announcing> shape)
             implements GroupMessage {}
 
     /** Asks the leader, or a member above a leader, whether it leads. */

@@ -9,8 +9,6 @@ import dsim.algorithms.gcd.GroupMessage.Coordinator;
 import dsim.algorithms.gcd.GroupMessage.Election;
 import dsim.algorithms.gcd.GroupMessage.Ok;
 import dsim.algorithms.gcd.GroupMessage.Probe;
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Asking;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -9,8 +9,6 @@ import dsim.algorithms.gcd.GroupMessage.Election;
 import dsim.algorithms.gcd.GroupMessage.Hello;
 import dsim.algorithms.gcd.GroupMessage.Ok;
 import dsim.algorithms.gcd.GroupMessage.Probe;
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Asking;
 import dsim.algorithms.pickle.Pickled;
 import dsim.algorithms.pickle.Pickled.None;
 import dsim.algorithms.pickle.Pickled.Text;

@@ -4,8 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.gcd.GroupMessage.Coordinator;
 import dsim.algorithms.gcd.GroupMessage.Election;
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Asking;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

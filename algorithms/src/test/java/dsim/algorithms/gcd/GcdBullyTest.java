@@ -25,8 +25,6 @@ import dsim.algorithms.gcd.GroupMessage.Members;
 import dsim.algorithms.gcd.GroupMessage.Ok;
 import dsim.algorithms.gcd.GroupMessage.Probe;
 import dsim.algorithms.gcd.GroupMessage.ProbeAnswer;
-import dsim.algorithms.gcd.MessageFormat.Announcing;
-import dsim.algorithms.gcd.MessageFormat.Asking;
 import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect.Closed;
 import dsim.testkit.RecordingContext.Effect.Noted;

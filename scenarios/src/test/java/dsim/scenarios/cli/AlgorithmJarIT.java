@@ -100,10 +100,10 @@ class AlgorithmJarIT {
     @Test
     void isLoadedForAScenarioFileThatNamesIt() throws IOException {
         Files.writeString(directory.resolve("my.yaml"), """
-                stop: {at: 1s}
-                nodes: {r: {run: broadcast, count: 3, params: {repeat-every: 10ms}}}
-                expect: [{eventually: all-informed}]
-                """);
+            stop: {at: 1s}
+            nodes: {r: {run: broadcast, count: 3, params: {repeat-every: 10ms}}}
+            expect: [{eventually: all-informed}]
+            """);
 
         assertAll(
                 () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "run", "my.yaml"),
@@ -114,20 +114,12 @@ class AlgorithmJarIT {
     }
 
     @Test
-    void hasALiveCommand() {
-        String page = out(
-                ExitCode.OK,
-                "--algorithms",
-                "broadcast.jar",
-                "live",
-                "broadcast",
-                "3",
-                "--for",
-                "1s",
-                "--repeat-every",
-                "50ms");
+    void hasALiveCommand() throws IOException {
+        String[] command = "--algorithms broadcast.jar live broadcast 3 --repeat-every 50ms".split(" ", -1);
 
-        assertTrue(page.contains("n3 is informed: it works"), page);
+        try (Program nodes = Program.dsim(directory, command)) {
+            nodes.prints("n3 is informed: it works");
+        }
     }
 
     @Test

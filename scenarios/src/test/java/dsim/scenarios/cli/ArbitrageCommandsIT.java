@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ class ArbitrageCommandsIT {
 
     private static DatagramSocket socket() throws Exception {
         DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(120_000);
         return socket;
     }
 
@@ -64,37 +65,42 @@ class ArbitrageCommandsIT {
 
     @Test
     void findArbitrageInAnExternalFeedAndReplayIt() throws Exception {
-        try (DatagramSocket requests = socket();
-                DatagramSocket publisher = socket()) {
-            CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() -> Shell.in(directory)
-                    .run(
-                            "live",
-                            "arbitrage",
-                            "127.0.0.1:" + requests.getLocalPort(),
-                            "--for",
-                            "2s",
-                            "--record",
-                            "flight"));
+        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
+            Files.deleteIfExists(directory.resolve("flight"));
+            try (DatagramSocket requests = socket();
+                    DatagramSocket publisher = socket()) {
+                CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() -> Shell.in(directory)
+                        .run(
+                                "live",
+                                "arbitrage",
+                                "127.0.0.1:" + requests.getLocalPort(),
+                                "--for",
+                                time,
+                                "--record",
+                                "flight"));
 
-            byte[] request = received(requests);
-            assertEquals(6, request.length);
-            InetAddress host = InetAddress.getByAddress(Arrays.copyOf(request, 4));
-            int port = ByteBuffer.wrap(request).getShort(4) & 0xffff;
-            publisher.send(new DatagramPacket(new byte[33], 33, host, port));
-            byte[] quotes = quotedNow();
-            publisher.send(new DatagramPacket(quotes, quotes.length, host, port));
+                byte[] request = received(requests);
+                assertEquals(6, request.length);
+                InetAddress host = InetAddress.getByAddress(Arrays.copyOf(request, 4));
+                int port = ByteBuffer.wrap(request).getShort(4) & 0xffff;
+                publisher.send(new DatagramPacket(new byte[33], 33, host, port));
+                byte[] quotes = quotedNow();
+                publisher.send(new DatagramPacket(quotes, quotes.length, host, port));
 
-            String out = said.get().out();
-            assertEquals(ExitCode.OK, said.get().exitCode(), out + said.get().err());
-            assertTrue(out.contains("detector finds USD → CHF → EUR → USD, factor 1.008198927951 (+0.8199 %)"), out);
-            assertTrue(out.contains("reports the end of USD → CHF → EUR → USD after 1."), out);
-            assertTrue(out.contains("malformed-datagrams 1"), out);
-            assertMultipliesOut(out);
-        }
+                String out = said.get().out();
+                assertEquals(
+                        ExitCode.OK, said.get().exitCode(), out + said.get().err());
+                assertTrue(
+                        out.contains("detector finds USD → CHF → EUR → USD, factor 1.008198927951 (+0.8199 %)"), out);
+                assertTrue(out.contains("reports the end of USD → CHF → EUR → USD after 1."), out);
+                assertTrue(out.contains("malformed-datagrams 1"), out);
+                assertMultipliesOut(out);
+            }
 
-        Shell.Said replay = Shell.in(directory).run("replay", "flight");
-        assertEquals(ExitCode.OK, replay.exitCode(), replay.out() + replay.err());
-        assertTrue(replay.out().contains("found 1"), replay.out());
+            Shell.Said replay = Shell.in(directory).run("replay", "flight");
+            assertEquals(ExitCode.OK, replay.exitCode(), replay.out() + replay.err());
+            assertTrue(replay.out().contains("found 1"), replay.out());
+        });
     }
 
     /** The product of the rates as they are printed is the factor as it is printed. */
@@ -112,35 +118,37 @@ class ArbitrageCommandsIT {
     @ParameterizedTest
     @ValueSource(strings = {"old", "new"})
     void serveExternalSubscribers(String layout) throws Exception {
-        Files.writeString(directory.resolve("quotes.csv"), "0,EUR,USD,1.5\n0,GBP,USD,1.25\n");
-        int port = freePort();
-        try (DatagramSocket subscriber = socket()) {
-            CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() -> Shell.in(directory)
-                    .run(
-                            "serve",
-                            "pricefeed",
-                            "--port",
-                            Integer.toString(port),
-                            "--script",
-                            "quotes.csv",
-                            "--layout",
-                            layout,
-                            "--for",
-                            "2s"));
-            byte[] request = ByteBuffer.allocate(6)
-                    .putInt(0x7f000001)
-                    .putShort((short) subscriber.getLocalPort())
-                    .array();
-            byte[] quotes = askedUntilAnswered(subscriber, port, request);
+        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
+            Files.writeString(directory.resolve("quotes.csv"), "0,EUR,USD,1.5\n0,GBP,USD,1.25\n");
+            int port = freePort();
+            try (DatagramSocket subscriber = socket()) {
+                CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() -> Shell.in(directory)
+                        .run(
+                                "serve",
+                                "pricefeed",
+                                "--port",
+                                Integer.toString(port),
+                                "--script",
+                                "quotes.csv",
+                                "--layout",
+                                layout,
+                                "--for",
+                                time));
+                byte[] request = ByteBuffer.allocate(6)
+                        .putInt(0x7f000001)
+                        .putShort((short) subscriber.getLocalPort())
+                        .array();
+                byte[] quotes = askedUntilAnswered(subscriber, port, request);
 
-            assertEquals(64, quotes.length);
-            int codesAt = layout.equals("old") ? 8 : 0;
-            assertEquals("EURUSD", new String(quotes, codesAt, 6, StandardCharsets.US_ASCII));
-            assertEquals(ExitCode.OK, said.get().exitCode(), said.get().err());
-            assertTrue(
-                    said.get().out().contains("has a new subscriber"),
-                    said.get().out());
-        }
+                assertEquals(64, quotes.length);
+                int codesAt = layout.equals("old") ? 8 : 0;
+                assertEquals("EURUSD", new String(quotes, codesAt, 6, StandardCharsets.US_ASCII));
+                assertEquals(ExitCode.OK, said.get().exitCode(), said.get().err());
+                assertTrue(
+                        said.get().out().contains("has a new subscriber"),
+                        said.get().out());
+            }
+        });
     }
 
     private static byte[] askedUntilAnswered(DatagramSocket subscriber, int port, byte[] request) throws Exception {

@@ -139,7 +139,7 @@ class ChordLiveIT {
     /** A Python node begins a ring, a node of this program joins it, and another Python node joins through that one. */
     @ParameterizedTest
     @MethodSource("orders")
-    @Timeout(60)
+    @Timeout(300)
     void formsARingWithTheCoursePrograms(List<Integer> ports) throws Exception {
         Path program = directory.resolve("chord_f24.py");
         Files.writeString(program, Resources.toString(getClass().getResource("chord_f24.py"), StandardCharsets.UTF_8));

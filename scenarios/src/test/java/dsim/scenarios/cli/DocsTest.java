@@ -36,7 +36,7 @@ class DocsTest {
 
     private static final Path ROOT = Path.of("..");
     private static final Pattern FILE = Pattern.compile("# file: (\\S+)\\n(?s:.*)");
-    private static final Pattern LINE = Pattern.compile("scenarios/target/dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
+    private static final Pattern LINE = Pattern.compile("(?:scenarios/target/)?dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
     private static final Pattern ENDLESS =
             Pattern.compile("new (algorithm .*|library)|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*");

@@ -44,49 +44,54 @@ class GossipLiveIT {
 
     @Test
     void findsPeersFromASeedFile() throws Exception {
-        try (LiveRun seeds = seeds()) {
-            Files.writeString(
-                    directory.resolve("seeds.txt"),
-                    "# the seeds of the class\n\n"
-                            + seeds.addresses().values().stream()
-                                    .map(address -> address + "   # one\n")
-                                    .collect(Collectors.joining()));
-            Thread elsewhere = new Thread(() -> seeds.carryOut(Optional.of(Duration.ofMinutes(1))));
-            elsewhere.start();
+        RunTime.growingFrom(Duration.ofSeconds(5), time -> {
+            try (LiveRun seeds = seeds()) {
+                Files.writeString(
+                        directory.resolve("seeds.txt"),
+                        "# the seeds of the class\n\n"
+                                + seeds.addresses().values().stream()
+                                        .map(address -> address + "   # one\n")
+                                        .collect(Collectors.joining()));
+                Thread elsewhere = new Thread(() -> seeds.carryOut(Optional.of(Duration.ofMinutes(1))));
+                elsewhere.start();
 
-            Shell.Said said = run(
-                    "live",
-                    "gossip-peer",
-                    "--seeds",
-                    "seeds.txt",
-                    "--count",
-                    "4",
-                    "--for",
-                    "5s",
-                    "--log-file",
-                    "outputfile.txt");
+                Shell.Said said = run(
+                        "live",
+                        "gossip-peer",
+                        "--seeds",
+                        "seeds.txt",
+                        "--count",
+                        "4",
+                        "--for",
+                        time,
+                        "--log-file",
+                        "outputfile.txt");
 
-            seeds.stop();
-            elsewhere.join();
-            assertAll(
-                    () -> assertEquals(
-                            "dsim: read seeds.txt: 3 rows, none left out; 1 line skipped as comments\n", said.err()),
-                    () -> assertEquals(ExitCode.OK, said.exitCode(), said.out()),
-                    () -> assertTrue(said.out().contains("peer4 has joined with 2 neighbours"), said.out()),
-                    () -> assertTrue(said.out().contains(" 4 (peers 4, "), said.out()),
-                    () -> assertTrue(said.out().contains(" originates message 1\n"), said.out()));
-        }
+                seeds.stop();
+                elsewhere.join();
+                assertAll(
+                        () -> assertEquals(
+                                "dsim: read seeds.txt: 3 rows, none left out; 1 line skipped as comments\n",
+                                said.err()),
+                        () -> assertEquals(ExitCode.OK, said.exitCode(), said.out()),
+                        () -> assertTrue(said.out().contains("peer4 has joined with 2 neighbours"), said.out()),
+                        () -> assertTrue(said.out().contains(" 4 (peers 4, "), said.out()),
+                        () -> assertTrue(said.out().contains(" originates message 1\n"), said.out()));
+            }
+        });
     }
 
     @Test
-    void reportsUnansweredSeeds() throws IOException {
-        Files.writeString(directory.resolve("seeds.txt"), "127.0.0.1:1\n");
+    void reportsUnansweredSeeds() throws Exception {
+        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
+            Files.writeString(directory.resolve("seeds.txt"), "127.0.0.1:1\n");
 
-        Shell.Said said = run("live", "gossip-peer", "--seeds", "seeds.txt", "--for", "2s");
+            Shell.Said said = run("live", "gossip-peer", "--seeds", "seeds.txt", "--for", time);
 
-        assertEquals(ExitCode.UNREACHABLE, said.exitCode(), said.out());
-        assertTrue(said.err().endsWith("none left out\ndsim: too few seeds answered\n"), said.err());
-        assertTrue(said.out().contains("peer cannot connect to 127.0.0.1"), said.out());
+            assertEquals(ExitCode.UNREACHABLE, said.exitCode(), said.out());
+            assertTrue(said.err().endsWith("none left out\ndsim: too few seeds answered\n"), said.err());
+            assertTrue(said.out().contains("peer cannot connect to 127.0.0.1"), said.out());
+        });
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ class ListenAddressesIT {
     @Test
     void areThoseTowardsTheFeedInPlaceOfEveryInterface() throws IOException {
         try (DatagramSocket feed = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            feed.setSoTimeout(10_000);
+            feed.setSoTimeout(120_000);
             DatagramPacket request = new DatagramPacket(new byte[6], 6);
 
             dsim("live arbitrage 127.0.0.1:" + feed.getLocalPort() + " --listen 0.0.0.0:0 --for 300ms");

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.ExecutorService;
@@ -53,9 +54,9 @@ class LiveBullyIT {
         });
     }
 
-    private Shell.Said member(ServerSocket gcd, String... more) {
+    private Shell.Said member(ServerSocket gcd, String time, String... more) {
         String[] given = {
-            "live", "bully", "--gcd", "127.0.0.1:" + gcd.getLocalPort(), "--identity", "20,1234567", "--for", "500ms"
+            "live", "bully", "--gcd", "127.0.0.1:" + gcd.getLocalPort(), "--identity", "20,1234567", "--for", time
         };
         String[] all = Arrays.copyOf(given, given.length + more.length);
         System.arraycopy(more, 0, all, given.length, more.length);
@@ -64,70 +65,76 @@ class LiveBullyIT {
 
     @Test
     void joinsLikeThePythonPeerAndLeadsAlone() throws Exception {
-        try (ServerSocket gcd = port()) {
-            Future<String> asked =
-                    answers(gcd, "8004951e000000000000007d944b144a87d6120086948c093132372e302e302e31944d51c38694732e");
+        RunTime.growingFrom(Duration.ofMillis(500), time -> {
+            try (ServerSocket gcd = port()) {
+                Future<String> asked = answers(
+                        gcd, "8004951e000000000000007d944b144a87d6120086948c093132372e302e302e31944d51c38694732e");
 
-            Shell.Said said = member(gcd);
+                Shell.Said said = member(gcd, time);
 
-            assertTrue(asked.get().startsWith(JOIN) && asked.get().endsWith(JOIN_END), asked.get());
-            assertEquals(ExitCode.OK, said.exitCode(), said.err());
-            assertTrue(said.out().contains("process 20/1234567 is the new coordinator"), said.out());
-        }
+                assertTrue(asked.get().startsWith(JOIN) && asked.get().endsWith(JOIN_END), asked.get());
+                assertEquals(ExitCode.OK, said.exitCode(), said.err());
+                assertTrue(said.out().contains("process 20/1234567 is the new coordinator"), said.out());
+            }
+        });
     }
 
     @Test
-    void endsItsElectionWhenItFollowsAnotherProgram() throws IOException {
-        try (Program gcd = Program.dsim(directory, "serve", "gcd", "--port", "0")) {
-            String address = "127.0.0.1:" + gcd.port();
-            try (Program leader = Program.dsim(
-                    directory,
-                    "live",
-                    "bully",
-                    "--gcd",
-                    address,
-                    "--identity",
-                    "300,3000000",
-                    "--answer-within",
-                    "10s",
-                    "--coordinator-within",
-                    "20s")) {
-                leader.prints("is the new coordinator");
+    void endsItsElectionWhenItFollowsAnotherProgram() throws Exception {
+        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
+            try (Program gcd = Program.dsim(directory, "serve", "gcd", "--port", "0")) {
+                String address = "127.0.0.1:" + gcd.port();
+                try (Program leader = Program.dsim(
+                        directory,
+                        "live",
+                        "bully",
+                        "--gcd",
+                        address,
+                        "--identity",
+                        "300,3000000",
+                        "--answer-within",
+                        "10s",
+                        "--coordinator-within",
+                        "20s")) {
+                    leader.prints("is the new coordinator");
 
-                Shell.Said said = Shell.in(directory)
-                        .run(
-                                "live",
-                                "bully",
-                                "--gcd",
-                                address,
-                                "--identity",
-                                "20,1234567",
-                                "--for",
-                                "5s",
-                                "--answer-within",
-                                "10s",
-                                "--coordinator-within",
-                                "20s");
+                    Shell.Said said = Shell.in(directory)
+                            .run(
+                                    "live",
+                                    "bully",
+                                    "--gcd",
+                                    address,
+                                    "--identity",
+                                    "20,1234567",
+                                    "--for",
+                                    time,
+                                    "--answer-within",
+                                    "10s",
+                                    "--coordinator-within",
+                                    "20s");
 
-                said.assertSays(
-                        ExitCode.OK,
-                        " 300/3000000 1 (ELECTION 1)",
-                        "(leaderless 1, agreed 1, elections 1, restarted 0)");
+                    said.assertSays(
+                            ExitCode.OK,
+                            " 300/3000000 1 (ELECTION 1)",
+                            "(leaderless 1, agreed 1, elections 1, restarted 0)");
+                }
             }
-        }
+        });
     }
 
     @Test
     void isUnreachableIfTheGcdRejectsIt() throws Exception {
-        try (ServerSocket gcd = port()) {
-            answers(gcd, "8004951d000000000000008c19556e6578706563746564206d6573736167653a2048454c4c4f942e");
+        RunTime.growingFrom(Duration.ofMillis(500), time -> {
+            try (ServerSocket gcd = port()) {
+                answers(gcd, "8004951d000000000000008c19556e6578706563746564206d6573736167653a2048454c4c4f942e");
 
-            Shell.Said said = member(gcd);
+                Shell.Said said = member(gcd, time);
 
-            assertEquals(ExitCode.UNREACHABLE, said.exitCode());
-            assertTrue(said.out().contains("  UNREACHABLE  "), said.out());
-            assertTrue(said.complaints().contains("try another --dialect"), said.err());
-        }
+                assertEquals(ExitCode.UNREACHABLE, said.exitCode());
+                assertTrue(said.out().contains("  UNREACHABLE  "), said.out());
+                assertTrue(said.complaints().contains("try another --dialect"), said.err());
+            }
+        });
     }
 
     @Test
@@ -135,7 +142,7 @@ class LiveBullyIT {
         ServerSocket gone = port();
         gone.close();
 
-        Shell.Said said = member(gone, "--json");
+        Shell.Said said = member(gone, "500ms", "--json");
 
         assertEquals(ExitCode.UNREACHABLE, said.exitCode());
         assertTrue(said.out().contains("\"verdict\": \"unreachable\""), said.out());

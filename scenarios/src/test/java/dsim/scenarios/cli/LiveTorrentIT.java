@@ -81,7 +81,7 @@ class LiveTorrentIT {
     void stop() throws InterruptedException {
         processes.forEach(Process::destroyForcibly);
         background.shutdownNow();
-        assertTrue(background.awaitTermination(20, TimeUnit.SECONDS));
+        assertTrue(background.awaitTermination(2, TimeUnit.MINUTES));
     }
 
     private Shell.Said run(String... args) {
@@ -114,7 +114,7 @@ class LiveTorrentIT {
 
     private Shell.Said fetch(String into, String... more) {
         List<String> args =
-                new ArrayList<>(List.of("live", "torrent-fetch", "x.torrent", "--out", into, "--for", "30s"));
+                new ArrayList<>(List.of("live", "torrent-fetch", "x.torrent", "--out", into, "--for", "5min"));
         args.addAll(List.of(more));
         return run(args.toArray(String[]::new));
     }

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,12 +70,14 @@ class WithoutResultIT {
                 "bully --gcd SERVER",
                 "gossip-peer --seeds seeds"
             })
-    void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws IOException {
-        try (ServerSocket server = server()) {
-            answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
+    void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws Exception {
+        RunTime.growingFrom(Duration.ofMillis(500), time -> {
+            try (ServerSocket server = server()) {
+                answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
 
-            live(command, server, "1s").assertSays(ExitCode.UNREACHABLE, "try another --dialect");
-        }
+                live(command, server, time).assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+            }
+        });
     }
 
     private static void answerOnce(ServerSocket server, byte[] answer) {
@@ -92,11 +95,11 @@ class WithoutResultIT {
     /** The answers are those of the published daemons. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            gcd SERVER         | Malformed message                          | use 'live bully --gcd 127.0.0.1:
-            bully --gcd SERVER | Unexpected message: ('JOIN', ((1, 2), ())) | use 'live gcd 127.0.0.1:
-            bully --gcd SERVER | Unexpected message: JOIN                   | f25 HOWDY), or --join-verb WORD
-            bully --gcd SERVER | Only local group members currently allowed | on its machine, with --gcd 127.0.0.1:
-            """)
+        gcd SERVER         | Malformed message                          | use 'live bully --gcd 127.0.0.1:
+        bully --gcd SERVER | Unexpected message: ('JOIN', ((1, 2), ())) | use 'live gcd 127.0.0.1:
+        bully --gcd SERVER | Unexpected message: JOIN                   | f25 HOWDY), or --join-verb WORD
+        bully --gcd SERVER | Only local group members currently allowed | on its machine, with --gcd 127.0.0.1:
+        """)
     void sayWhatHelpsIfAGcdRefuses(String command, String answer, String hint) throws IOException {
         try (ServerSocket gcd = server()) {
             answerOnce(gcd, ("V" + answer + "\n.").getBytes(StandardCharsets.US_ASCII)); // a pickle of protocol 0

@@ -57,7 +57,9 @@ class FetchBlockTest {
                 height);
     }
 
+    /** Skips the test without the blocks, which scripted peers read during the run. */
     private static BitcoinWorld world() {
+        RealBlocks.chain(ServedBlocks.MAIN);
         return new BitcoinWorld(BitcoinNetwork.MAIN, Seed.of(1));
     }
 
