@@ -11,21 +11,22 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.testkit.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Values are stored, removed and read while Chord members join, and fail one by one: clients see a map. */
 class ChordEntriesTest {
 
     private static final String SCENARIO = """
-            seed: %s
-            stop: {at: 150s}
-            network: {latency: 5ms..20ms, order: any}
-            nodes: {n: {run: chord, count: 14, start: {every: 4s}, params: {successors: 4}}}
-            workload:
-            %s
-            faults:
-            %s
-            expect: [{linearizable: map}, {finally: keys-at-their-owner}]
-            """;
+        seed: %s
+        stop: {at: 150s}
+        network: {latency: 5ms..20ms, order: any}
+        nodes: {n: {run: chord, count: 14, start: {every: 4s}, params: {successors: 4}}}
+        workload:
+        %s
+        faults:
+        %s
+        expect: [{linearizable: map}, {finally: keys-at-their-owner}]
+        """;
 
     private static final int MEMBERS = 14;
     private static final int SURVIVORS = 4;
@@ -85,6 +86,7 @@ class ChordEntriesTest {
     }
 
     @SeededTest(seeds = 50)
+    @Tag("proof")
     void areThoseOfAMapOnceNoMessagesAreLost(Seed seed) {
         run(seed, 100, true);
     }

@@ -26,6 +26,7 @@ import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,11 +40,11 @@ class TheoryHoldsTest {
     private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
 
     private static final String NETWORK = """
-            network: {latency: <10ms|10ms|1ms..60ms|1ms..60ms|100ms..400ms|900ms>, order: <fifo|any><|||||, loss: 3%|, duplicate: 5%>}
-            """;
+        network: {latency: <10ms|10ms|1ms..60ms|1ms..60ms|100ms..400ms|900ms>, order: <fifo|any><|||||, loss: 3%|, duplicate: 5%>}
+        """;
     private static final String FAULTS = """
-            faults: [<||{at: <1s|5010ms|5600ms|15s>, <|for: 2s, ><crash|crash|pause>: <p1|p4|p4|[p2, p4]>}>]
-            """;
+        faults: [<||{at: <1s|5010ms|5600ms|15s>, <|for: 2s, ><crash|crash|pause>: <p1|p4|p4|[p2, p4]>}>]
+        """;
 
     /** A statement with numbers, and what the run must have measured. */
     private record Claim(String pattern, BiPredicate<double[], RunResult> holds) {}
@@ -93,22 +94,23 @@ class TheoryHoldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bully", "ring", "chang-roberts"})
+    @Tag("proof")
     void forElections(String algorithm) {
         assertHolds(
                 CONFIGURATIONS,
                 NETWORK
                         + FAULTS
                         + """
-            stop: {at: <16s|30s>}
-            workload: [<|{at: <5s|5s|15s|15970ms>, do: elect, node: <p1|p3|[p1, p2]|p>}<||, {at: <5020ms|5550ms|9s>, do: elect, node: p2}>>]
-            nodes:
-              p:
-                run: ALGORITHM
-                count: <4|4|7>
-                <||identity: {days: 1..365, su-id: 1..999}>
-                <||||start: {every: 15ms}>
-                params: {initial-leader: <none|highest>, order: <largest|largest|smallest>, transport: <datagram|stream>PROBES}
-            """.replace("ALGORITHM", algorithm).replace(
+                        stop: {at: <16s|30s>}
+                        workload: [<|{at: <5s|5s|15s|15970ms>, do: elect, node: <p1|p3|[p1, p2]|p>}<||, {at: <5020ms|5550ms|9s>, do: elect, node: p2}>>]
+                        nodes:
+                          p:
+                            run: ALGORITHM
+                            count: <4|4|7>
+                            <||identity: {days: 1..365, su-id: 1..999}>
+                            <||||start: {every: 15ms}>
+                            params: {initial-leader: <none|highest>, order: <largest|largest|smallest>, transport: <datagram|stream>PROBES}
+                        """.replace("ALGORITHM", algorithm).replace(
                                 "PROBES", algorithm.equals("chang-roberts") ? "" : ", probe-every: <never|1s>"),
                 TOTAL,
                 new Claim(
@@ -120,16 +122,17 @@ class TheoryHoldsTest {
     }
 
     @Test
+    @Tag("proof")
     void forGroupsOfAGcd() {
         assertHolds(
                 CONFIGURATIONS,
                 NETWORK + FAULTS + """
-            stop: {at: 40s}
-            nodes:
-              g: {run: gcd}
-              p: {run: gcd-bully, count: <4|5>, identity: {days: 1..365, su-id: 1000000..9999999},
-                  start: {at: 1ms, every: <10ms|1s|5s|5s>}, params: {gcd: g}}
-            """,
+                    stop: {at: 40s}
+                    nodes:
+                      g: {run: gcd}
+                      p: {run: gcd-bully, count: <4|5>, identity: {days: 1..365, su-id: 1000000..9999999},
+                          start: {at: 1ms, every: <10ms|1s|5s|5s>}, params: {gcd: g}}
+                    """,
                 TOTAL,
                 new Claim(
                         "from (\\d+) .* to (\\d+)",
@@ -138,16 +141,17 @@ class TheoryHoldsTest {
     }
 
     @Test
+    @Tag("proof")
     void forGossip() {
         assertHolds(
                 CONFIGURATIONS,
                 NETWORK + FAULTS + """
-            stop: {at: 70s}
-            nodes:
-              seed: {run: gossip-seed, count: <1|3><||, params: {list-limit: <1|3>}>}
-              p: {run: gossip-peer, count: <4|9>, start: {at: 1ms, every: <1ms|50ms|1s|1s>},
-                  params: {attach: <top-half|top-half-exclusive|preferential|uniform|everybody|capped-random>}}
-            """,
+                    stop: {at: 70s}
+                    nodes:
+                      seed: {run: gossip-seed, count: <1|3><||, params: {list-limit: <1|3>}>}
+                      p: {run: gossip-peer, count: <4|9>, start: {at: 1ms, every: <1ms|50ms|1s|1s>},
+                          params: {attach: <top-half|top-half-exclusive|preferential|uniform|everybody|capped-random>}}
+                    """,
                 new Claim(
                         "(?:with|=) (\\d+) links(?!.*before any crash)",
                         (said, run) -> said[0] == value(run, "overlay.edges")),
@@ -160,15 +164,16 @@ class TheoryHoldsTest {
 
     /** The formula is an approximation, and each run has one ring. */
     @Test
+    @Tag("proof")
     void forChord() {
         assertHolds(
                 CONFIGURATIONS / 4,
                 NETWORK + FAULTS + """
-            stop: {at: 16s}
-            nodes:
-              p: {run: chord, count: <12|40>, params: {begin: <complete|complete|empty>, identifiers: random, bits: <8|24>,
-                  successors: <1|3|8>, rules: <corrected|classroom>, lookups: <iterative|recursive>, lookup-every: 1s}}
-            """,
+                    stop: {at: 16s}
+                    nodes:
+                      p: {run: chord, count: <12|40>, params: {begin: <complete|complete|empty>, identifiers: random, bits: <8|24>,
+                          successors: <1|3|8>, rules: <corrected|classroom>, lookups: <iterative|recursive>, lookup-every: 1s}}
+                    """,
                 new Claim(
                         "= ([\\d.]+) members",
                         (said, run) -> Math.abs(said[0]
@@ -177,15 +182,16 @@ class TheoryHoldsTest {
     }
 
     @Test
+    @Tag("proof")
     void forCristian() {
         assertHolds(
                 CONFIGURATIONS,
                 NETWORK + FAULTS + """
-            stop: {at: 16s}
-            nodes:
-              server: {run: time-server}
-              p: {run: cristian, count: 4, clock: {drift: <0|500>ppm}, params: {every: 2s, min-delay: <0s|10ms|50ms>}}
-            """,
+                    stop: {at: 16s}
+                    nodes:
+                      server: {run: time-server}
+                      p: {run: cristian, count: 4, clock: {drift: <0|500>ppm}, params: {every: 2s, min-delay: <0s|10ms|50ms>}}
+                    """,
                 new Claim(
                         "off by at most",
                         (said, run) -> parts(run, "clock.error").getOrDefault("largest", Double.NaN)
@@ -194,16 +200,17 @@ class TheoryHoldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1MiB", "260KiB"})
+    @Tag("proof")
     void forSwarms(String size) {
         assertHolds(
                 CONFIGURATIONS / 4,
                 NETWORK + FAULTS + """
-            stop: {at: <16s|200s>}
-            nodes:
-              tracker: {run: torrent-tracker}
-              seed: {run: torrent-peer, count: <1|1|2>, up: {rate: <1|4>Mbit/s, queue: 1h}, params: {seed: true, size: SIZE}}
-              p: {run: torrent-peer, count: <4|6>, up: {rate: 1Mbit/s, queue: 1h}, params: {size: SIZE}}
-            """.replace("SIZE", size),
+                    stop: {at: <16s|200s>}
+                    nodes:
+                      tracker: {run: torrent-tracker}
+                      seed: {run: torrent-peer, count: <1|1|2>, up: {rate: <1|4>Mbit/s, queue: 1h}, params: {seed: true, size: SIZE}}
+                      p: {run: torrent-peer, count: <4|6>, up: {rate: 1Mbit/s, queue: 1h}, params: {size: SIZE}}
+                    """.replace("SIZE", size),
                 new Claim(
                         "(?:u_i\\)\\) =|minimum:) ([\\d.]+) s",
                         (said, run) -> said[0] - 0.05 <= value(run, "distribution.time")));

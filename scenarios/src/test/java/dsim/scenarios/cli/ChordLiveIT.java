@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class ChordLiveIT {
 
     /** Repeated, since a warm program reads and kills within milliseconds after the values were stored. */
     @RepeatedTest(3)
+    @Tag("proof")
     void answersLookupsAfterANodeIsKilled() throws Exception {
         Files.writeString(
                 directory.resolve("table.csv"),

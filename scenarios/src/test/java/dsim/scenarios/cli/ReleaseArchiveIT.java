@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -113,8 +115,11 @@ class ReleaseArchiveIT {
     /** Both jars leave out the classes of libraries that seem unused. */
     @Test
     void hasTheLibrariesForSignaturesSocketsAndFiles() throws IOException, InterruptedException {
-        String library = "java -cp '" + home.resolve("lib/dsim-library.jar") + ":" + home.resolve("lib/dsim.jar") + "' "
-                + Main.class.getName();
+        String guava = Stream.of(System.getProperty("java.class.path").split(":", -1))
+                .filter(jar -> jar.contains("/com/google/guava/"))
+                .collect(Collectors.joining(":"));
+        String library =
+                "java -cp '" + home.resolve("lib/dsim-library.jar") + ":" + guava + "' " + Main.class.getName();
         for (String dsim : List.of("dsim", library)) {
             String out = sh("""
                 DSIM run bitcoin-side-branch --set nodes.forger.params.tx=1 --json || test $? = 1

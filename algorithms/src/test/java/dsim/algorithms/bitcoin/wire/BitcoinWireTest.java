@@ -71,12 +71,13 @@ class BitcoinWireTest {
             new Pong(Long.MAX_VALUE),
             new GetHeaders(70_015, ImmutableList.of(HASH, Hash256.ZERO), HASH),
             new Headers(ImmutableList.of(
-                    RealBlocks.main(1).header(), RealBlocks.main(2).header())),
+                    RealBlocks.oldChain().get(1).header(),
+                    RealBlocks.oldChain().get(2).header())),
             new GetBlocks(70_015, ImmutableList.of(), Hash256.ZERO),
             new Inv(ITEMS),
             new GetData(ITEMS),
             new NotFound(ImmutableList.of()),
-            new BlockMessage(RealBlocks.main(2812)),
+            new BlockMessage(RealBlocks.oldChain().get(151)),
             new Reject("block", 0x10, "high-hash", Optional.of(HASH)),
             new Reject("version", 0x11, "", Optional.empty()),
             new Other("sendcmpct", ByteString.ofHex("010200000000000000")));
@@ -102,7 +103,7 @@ class BitcoinWireTest {
 
     @Test
     void reportsThePartsOfALargeMessage() throws MalformedMessageException {
-        Block genesis = RealBlocks.main(0); // a header of 80 bytes, a count, and a transaction of 204 bytes
+        Block genesis = BitcoinNetwork.MAIN.genesis(); // a header of 80 bytes, a count, and 204 bytes
         BlockMessage block = new BlockMessage(new Block(
                 genesis.header(),
                 ImmutableList.copyOf(
