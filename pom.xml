@@ -112,17 +112,6 @@
         <groupId>org.jgrapht</groupId>
         <artifactId>jgrapht-io</artifactId>
         <version>${jgrapht.version}</version>
-        <exclusions>
-          <!-- Parsers of formats that are not used. -->
-          <exclusion>
-            <groupId>org.antlr</groupId>
-            <artifactId>antlr4-runtime</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.apache.commons</groupId>
-            <artifactId>commons-text</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -278,6 +278,10 @@
                   <shadedPattern>dsim.shaded.org.HdrHistogram.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>org.antlr.</pattern>
+                  <shadedPattern>dsim.shaded.org.antlr.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.apache.commons.</pattern>
                   <shadedPattern>dsim.shaded.org.apache.commons.</shadedPattern>
                 </relocation>

@@ -46,13 +46,13 @@ final class QuoteFile {
                 .isPresent()) {
             return captured(lines, FeedWire.ofSubscriber(config.layout()));
         }
-        QuoteTable table = new QuoteTable(text);
+        QuoteTable table = QuoteTable.read(text);
         file.summarize(table.summary());
-        return scripted(table.script().rows());
+        return scripted(table.script().rows(), instant(table.originMicros()));
     }
 
     /** Rows that arrive at the same time are one message. */
-    private static MessageFile<FeedMessage> scripted(List<QuoteScript.Row> rows) {
+    private static MessageFile<FeedMessage> scripted(List<QuoteScript.Row> rows, Instant origin) {
         ImmutableList.Builder<Arrival<FeedMessage>> arrivals = ImmutableList.builder();
         ImmutableList.Builder<Quote> together = ImmutableList.builder();
         for (int i = 0; i < rows.size(); i++) {
@@ -63,7 +63,7 @@ final class QuoteFile {
                 together = ImmutableList.builder();
             }
         }
-        return new MessageFile<>(arrivals.build(), Instant.EPOCH, 0);
+        return new MessageFile<>(arrivals.build(), origin, 0);
     }
 
     private static MessageFile<FeedMessage> captured(List<String> lines, FeedWire wire) {

@@ -35,7 +35,7 @@ public record QuoteScript(ImmutableList<Row> rows) {
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
     public static QuoteScript parse(String text) {
-        return new QuoteTable(text.replaceAll("#.*", "")
+        return QuoteRows.read(text.replaceAll("#.*", "")
                         .replaceAll("(?im)^ *+(time *+, *+)?base *+, *+quote *+, *+price *+$", ""))
                 .script();
     }
@@ -46,7 +46,7 @@ public record QuoteScript(ImmutableList<Row> rows) {
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
     public static CleanTable clean(String text) {
-        QuoteTable table = new QuoteTable(text);
+        QuoteTable table = QuoteTable.read(text);
         return new CleanTable(
                 table.script().rows().stream()
                         .map(Row::quote)

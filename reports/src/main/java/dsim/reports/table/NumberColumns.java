@@ -41,7 +41,9 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
      */
     public static NumberColumns find(
             String written, Optional<String> column, boolean areCounted, Optional<DecimalMark> decimal) {
-        String plain = NUMBER_AND_COLON.matcher(written).replaceAll("$1  ");
+        String plain = NUMBER_AND_COLON
+                .matcher(SeriesHeader.named(written, NumberColumns::isSeries))
+                .replaceAll("$1  ");
         String text = areCounted || column.isPresent()
                 ? plain
                 : NumberList.unlabelled(plain).orElse(plain);
@@ -66,6 +68,18 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
         return areCounted
                 ? counted(table, given, numbers)
                 : new NumberColumns(table, given.or(() -> Optional.of(values(table, numbers))), Optional.empty());
+    }
+
+    /** Whether a 0 above some lines is no value: they are one column without another 0, and not a sorted one. */
+    private static boolean isSeries(List<String> lines) {
+        return lines.stream()
+                        .allMatch(line -> line.equals("\"\"")
+                                || line.matches("[0-9.e+-]++") && Cells.isNumber(line) && !line.equals("0"))
+                && (lines.stream().allMatch(line -> line.contains(".") || line.equals("\"\""))
+                        || !Comparators.isInOrder(
+                                lines,
+                                Comparator.comparing((String line) -> line.length())
+                                        .thenComparing(line -> line)));
     }
 
     /** Pairs are a value and its count. Of the comments above them, only one that begins with the count says otherwise. */

@@ -20,9 +20,12 @@ public final class SavedText {
     public static String decode(byte[] bytes) {
         String start = start(bytes);
         if (start.equals("PK\3\4") || start.equals("\u00d0\u00cf\u0011\u00e0")) {
-            throw new IllegalArgumentException("a workbook or archive, not text: save the table as CSV");
+            throw new IllegalArgumentException(
+                    "a workbook or archive, not text: save the table as CSV, or unpack the archive");
         } else if (start.startsWith("\u001f\u008b")) {
             throw new IllegalArgumentException("compressed with gzip: unpack it first");
+        } else if (start.matches("BZh[1-9]") || isTar(bytes)) {
+            throw new IllegalArgumentException("an archive of tar or bzip2: unpack it first");
         }
         String text;
         try {
@@ -53,6 +56,12 @@ public final class SavedText {
                 CharMatcher.whitespace().or(CharMatcher.anyOf("\"'\ufeff")).replaceFrom(" " + text, ' ');
         String digits = words.replace(" 0x", "").replace(" 0X", "").replace(" ", "");
         return Optional.of(digits).filter(all -> all.length() % 2 == 0 && all.matches("[0-9a-fA-F]++"));
+    }
+
+    private static boolean isTar(byte[] bytes) {
+        return bytes.length > 512
+                && bytes[256] == 0
+                && new String(bytes, 257, 5, StandardCharsets.ISO_8859_1).equals("ustar");
     }
 
     private static String start(byte[] bytes) {

@@ -59,9 +59,11 @@ public final class TableRows {
     private static final class Parser extends AbstractIterator<TableRow> {
 
         private final Iterator<CsvRecord> records;
-        private int line;
+        private final String text;
+        private TableRow last = new TableRow(0, ImmutableList.of());
 
         Parser(String text, Separator separator) {
+            this.text = text;
             int most = Math.max(text.length(), 1 << 16); // the size of the file is the only limit
             records = CsvReader.builder()
                     .fieldSeparator(separator.character())
@@ -86,15 +88,23 @@ public final class TableRows {
                     throw cause;
                 }
                 throw new TableException(
-                        line + 1, "text after a closing quotation mark; within quotes, write it twice");
+                        nextLine(), "text after a closing quotation mark; within quotes, write it twice");
             }
-            line = (int) next.getStartingLineNumber();
+            last = new TableRow((int) next.getStartingLineNumber(), ImmutableList.copyOf(next.getFields()));
             if (!next.getField(next.getFieldCount() - 1).endsWith(END)) {
-                return new TableRow(line, ImmutableList.copyOf(next.getFields()));
+                return last;
             } else if (next.getField(0).equals(END)) {
                 return endOfData();
             }
-            throw new TableException(line, "a quotation mark is not closed");
+            throw new TableException(last.line(), "a quotation mark is not closed");
+        }
+
+        /** The line of the row after the last one, which may span lines and be followed by empty ones. */
+        private int nextLine() {
+            int end = last.line() + CharMatcher.is('\n').countIn(String.join("", last.cells()));
+            return end
+                    + 1
+                    + (int) text.lines().skip(end).takeWhile(String::isEmpty).count();
         }
     }
 }

@@ -126,7 +126,8 @@ public final class TextTable {
         return hasHeader() && layout.size() > 1 && (column == 0 && name.isEmpty() || name.matches("unnamed0[0-9]?"));
     }
 
-    private ImmutableList<Integer> columns(IntPredicate test) {
+    /** The columns whose numbers pass a test. */
+    public ImmutableList<Integer> columns(IntPredicate test) {
         int size = Math.max(layout.size(), layout.header().map(TableRow::width).orElse(0));
         return IntStream.range(0, size).filter(test).boxed().collect(ImmutableList.toImmutableList());
     }

@@ -52,6 +52,8 @@ class NumberSampleTest {
                 "Degrees of overlay 2~~degree~3~2 | | 3 2",
                 "Exported,2026~Rows,2~~peer,degree~1,3~2,7 | | 3 7",
                 "sep=;~peer;degree~1;3~2;7~Total;10 | | 3 7",
+                "0~3~2~7 | | 3 2 7",
+                "0~2~3~7 | | 0 2 3 7",
                 ",0~0,3~1,7 | | 3 7",
                 "\"\",\"x\"~\"1\",3~\"2\",7 | | 3 7",
                 "\"x\"~\"1\" 3~\"2\" 7 | | 3 7",
@@ -157,7 +159,8 @@ class NumberSampleTest {
     @Test
     void reportsMissingValues() {
         assertEquals(
-                "column 1 'degree': 2 rows, 1 left out (missing values, totals or repetitions); 1 line skipped as comments",
+                "column 1 'degree': 2 rows, 1 left out (missing values, totals or repetitions); 1 line skipped as"
+                        + " comments",
                 read("degree~3~#N/A~# Monday~7", null).summary());
     }
 

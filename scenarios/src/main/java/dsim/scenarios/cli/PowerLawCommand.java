@@ -48,7 +48,7 @@ final class PowerLawCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "A list or table of numbers from 0 up, an edge list or GraphML; - for standard input.")
+            description = "A list or table of numbers from 0 up, or a graph, also as .gz; - for standard input.")
     private String file = "";
 
     @Option(names = "--discrete", description = "Treats data as discrete (default if all are integers).")

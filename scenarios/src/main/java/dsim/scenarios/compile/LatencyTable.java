@@ -2,7 +2,6 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.reports.table.Cells;
 import dsim.reports.table.DecimalMark;
 import dsim.reports.table.Separator;
@@ -19,17 +18,25 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Measured latencies in a table. Their unit stands in each cell or in the name of the column.
+ * Measured latencies in a table. Their unit stands in each cell or in the name of the column. Round trips, which the name of the
+ * column shows, are halved.
  *
  * @param remark what was read, if the file has more than these values
  */
 record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
 
-    private static final String NAMES = "(latenc|delay|rtt|ping).*";
+    static final String HALVED = "halved, since a latency is one way";
+
+    private static final String NAMES = "(latenc|delay|rtt|ping|roundtrip).*";
+    private static final Pattern ROUND_TRIP =
+            Pattern.compile("(?i)(?!.*(half|one.?way|/ ?2)).*(rtt|round.?trip|(?<![a-z])ping|(?-i:Ping)).*");
     private static final TableKind KIND =
             new TableKind(row -> row.has(cell -> Cells.isNumber(cell) || hasUnit(cell)), NAMES);
 
@@ -48,18 +55,28 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                         .allMatch(cell -> !cell.contains(",") && (!table.hasHeader() || hasUnit(cell)));
         DecimalMark mark = isScenarioSyntax ? DecimalMark.POINT : table.decimalMark(List.of(column));
         String unit = TimeUnits.ofColumn(table.name(column)).orElse("");
+        boolean areRoundTrips = ROUND_TRIP.matcher(table.name(column)).matches();
+        Map<String, String> units = new HashMap<>(); // recognising a unit takes ten times as long as the rest of a row
         List<Duration> values = new ArrayList<>();
+        int rows = 0;
         for (TableRow row : table.rows()) {
+            rows++;
+            String cell = row.cell(column);
             if (values.size() == ListType.ENTRIES_MAX) {
                 throw new TableException(row.line(), "at most " + ListType.ENTRIES_MAX + " latencies");
-            } else if (!Cells.isMissing(row.cell(column))) {
-                values.add(duration(row.line(), row.cell(column), mark, unit));
+            } else if (!Cells.isMissing(cell)) {
+                String own = units.computeIfAbsent(Cells.unit(cell), any -> unit(cell));
+                Duration value = duration(row.line(), cell, mark, own.isEmpty() ? unit : own);
+                values.add(areRoundTrips ? Duration.ofNanos(value.toNanos() / 2) : value);
             }
         }
-        boolean isAll = table.separator() == Separator.NONE && values.size() == Iterables.size(table.rows());
+        boolean isAll = table.separator() == Separator.NONE && values.size() == rows && !areRoundTrips;
         return new LatencyTable(
                 ImmutableList.copyOf(values),
-                isAll ? Optional.empty() : Optional.of(table.summary(List.of(column), values.size())));
+                isAll
+                        ? Optional.empty()
+                        : Optional.of(table.summary(List.of(column), values.size())
+                                + (areRoundTrips ? "; round trips, " + HALVED : "")));
     }
 
     private static int column(TextTable table) {
@@ -110,13 +127,15 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
     }
 
     /** Programs write more decimals than a nanosecond has; they are rounded. */
-    private static Duration duration(int line, String cell, DecimalMark mark, String unitOfColumn) {
+    private static Duration duration(int line, String cell, DecimalMark mark, String unit) {
         Optional<BigDecimal> amount =
                 mark.plain(Cells.amount(cell)).map(BigDecimal::new).filter(number -> number.signum() > 0);
-        String unit = unit(cell).isEmpty() ? unitOfColumn : unit(cell);
         if (amount.isPresent() && unit.isEmpty()) {
             throw new TableException(
-                    line, Cells.shown(cell) + " has no unit: write 12ms, or name the column 'latency (ms)'");
+                    line,
+                    Cells.shown(cell)
+                            + " has no unit: write 12ms, or name the column 'latency (ms)', for round trips 'rtt"
+                            + " (ms)'");
         }
         try {
             if (amount.isEmpty()) {

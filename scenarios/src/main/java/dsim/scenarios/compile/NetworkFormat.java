@@ -25,6 +25,7 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.schema.VariantType;
 import dsim.scenarios.yaml.ResourceLoader;
+import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.Encoding;
@@ -227,17 +228,27 @@ final class NetworkFormat {
     private static Optional<ImmutableList<Duration>> measured(
             String file, Optional<String> column, SourceRange place, Scope scope) {
         try {
-            byte[] bytes = scope.files().read(file);
+            byte[] bytes = read(file, place.origin(), scope.files());
             if (bytes.length > ResourceLoader.MOST_BYTES) {
                 return scope.refuse(place, "this file exceeds the limit of 16 MiB");
             }
-            LatencyTable table = LatencyTable.parse(SavedText.decode(bytes), column);
+            String text = SavedText.decode(bytes);
+            LatencyTable table = PingOutput.matches(text) ? PingOutput.parse(text) : LatencyTable.parse(text, column);
             table.remark().ifPresent(remark -> scope.diagnostics().warning(place, "read " + remark));
             return Optional.of(table.values());
         } catch (IOException e) {
             return scope.refuse(place, "this file cannot be read");
         } catch (IllegalArgumentException e) {
             return scope.refuse(place, "this file: " + e.getMessage());
+        }
+    }
+
+    /** Reads a file beside the scenario that names it, or else in the working directory. */
+    private static byte[] read(String file, Source scenario, ResourceLoader files) throws IOException {
+        try {
+            return files.read(scenario.kind() == Source.Kind.FILE ? ScenarioTree.beside(scenario.name(), file) : file);
+        } catch (IOException e) {
+            return files.read(file);
         }
     }
 }

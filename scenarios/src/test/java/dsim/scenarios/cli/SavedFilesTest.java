@@ -8,11 +8,14 @@ import com.google.common.base.Splitter;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,10 +51,14 @@ class SavedFilesTest {
     @ValueSource(
             strings = {
                 "12 ms\n1.500 ms\n",
-                "Pings of day 2\nhost;RTT (ms)\na;12\nb;#N/A\nc;1,5\n",
+                "Pings of day 2\nhost;RTT (ms)\na;24\nb;#N/A\nc;3,0\n",
+                "PING a (::1) 56 data bytes\n"
+                        + "64 bytes from ::1: icmp_seq=1 time=24.0 ms\n"
+                        + "64 bytes from ::1: icmp_seq=2 time=3 ms\n",
+                "Antwort von 192.0.2.7: Bytes=32 Zeit=24ms TTL=56\nAntwort von 192.0.2.7: Zeit=3ms\nMinimum = 3ms\n",
                 ",time_s,latency_s\n0,1,0.012\n1,2,0.0015000000000000002\n",
-                "# rtt_ms\n1.2e+01\n1.5e+00\n",
-                "probe,rtt\n-,ms\n1,12\n2,1.5\n",
+                "# delay_ms\n1.2e+01\n1.5e+00\n",
+                "probe,rtt\n-,ms\n1,24\n2,3\n",
                 "12 msec\n1.5MS\n",
                 "delay\n12ms\n1,5ms\n",
                 "12ms north\n1500µs south\n",
@@ -62,6 +69,36 @@ class SavedFilesTest {
         assertEquals(
                 digest(TASK + "network: {latency: {dist: empirical, values: [12ms, 1.5ms]}}", ""),
                 digest(TASK + "network: {latency: {dist: empirical, file: delays.csv}}", ""));
+    }
+
+    @Test
+    void findsAFileBesideItsScenarioFirst() throws IOException {
+        Files.createDirectory(directory.resolve("lab"));
+        write("lab/base.yaml", TASK + "network: {latency: {dist: empirical, file: delays.txt}}");
+        write("delays.txt", "1ms");
+        String inWorkingDirectory = digest("use: lab/base.yaml", "");
+        write("lab/delays.txt", "40ms");
+
+        assertEquals(digest(TASK + "network: {latency: {dist: empirical, values: [1ms]}}", ""), inWorkingDirectory);
+        assertEquals(
+                digest(TASK + "network: {latency: {dist: empirical, values: [40ms]}}", ""),
+                digest("use: lab/base.yaml", ""));
+    }
+
+    @Test
+    void readsACompressedGraph() throws IOException {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("star.gz")))) {
+            out.write("a b c d".getBytes(StandardCharsets.UTF_8));
+        }
+
+        dsim("measure powerlaw star.gz --format adjlist --bootstrap 0").assertSays(0, "4 nodes");
+    }
+
+    @Test
+    void namesTheLineOfAQuotationMark() throws IOException {
+        write("quoted.csv", "name,degree\n\"a\nb\",3\n\n# note\n\"d\" x,5\ne,7\n");
+
+        dsim("measure powerlaw quoted.csv").assertSays(2, "line 6");
     }
 
     @Test
@@ -115,8 +152,12 @@ class SavedFilesTest {
     @Test
     void readsOrRefusesAnyScenario() {
         List<String> pieces = Splitter.on('~')
-                .splitToList(
-                        "\n~\r~\t~ ~: ~- ~? ~,~{~}~[~]~\"~'~\\~\"\\UFFFFFFFF\"~\"\\U00110000\"~\"\\x~\"\\ud800\"~&a ~*a~<<: ~!~!%ff~|~>9~#~\n---\n~%YAML 1.~%TAG ~99999999999~😀~\u0085~\u2028~\ufeff~\0");
+                .splitToList("\n"
+                        + "~\r"
+                        + "~\t~ ~: ~- ~? ~,~{~}~[~]~\"~'~\\~\"\\UFFFFFFFF\"~\"\\U00110000\"~\"\\x~\"\\ud800\"~&a"
+                        + " ~*a~<<: ~!~!%ff~|~>9~#~\n"
+                        + "---\n"
+                        + "~%YAML 1.~%TAG ~99999999999~😀~\u0085~\u2028~\ufeff~\0");
         ScenarioReader reader = new ScenarioReader(Shell.in(directory).console().algorithms());
         for (int seed = 0; seed < Integer.getInteger("fuzz.texts", 5000); seed++) {
             SplittableRandom random = new SplittableRandom(seed);

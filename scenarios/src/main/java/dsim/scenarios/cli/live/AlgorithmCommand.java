@@ -149,6 +149,9 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         }
         long seed = live.seed(console);
         ImmutableMap<String, Tree> values = forTransport(given, seed);
+        if (file.isPresent()) {
+            return InputFile.parsed(file.get().name(), () -> run(session, values, file, seed));
+        }
         int exitCode = run(session, values, file, seed);
         Optional<String> retry = session.retryWith();
         retry.ifPresent(settings::add);

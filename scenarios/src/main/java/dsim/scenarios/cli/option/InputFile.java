@@ -1,10 +1,12 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.base.Suppliers;
+import com.google.common.primitives.Shorts;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.zip.GZIPInputStream;
 
 /** An input file named on the command line; {@code -} is standard input. */
 public final class InputFile implements dsim.algorithm.InputFile {
@@ -119,16 +122,32 @@ public final class InputFile implements dsim.algorithm.InputFile {
     }
 
     /**
-     * The content as text.
+     * The content as text, unpacked if it is compressed with gzip.
      *
      * @throws UsageException if the file does not exist, is too large, cannot be read or is not valid text
      */
     @Override
     public String text() {
         try {
-            return parsed(name, () -> SavedText.decode(bytes()));
+            return parsed(name, () -> SavedText.decode(unpacked(bytes())));
         } catch (IllegalArgumentException e) {
             throw new UsageException("'" + name + "' is " + e.getMessage() + (sense.isEmpty() ? "" : "; " + sense));
+        }
+    }
+
+    private byte[] unpacked(byte[] bytes) {
+        if (bytes.length < 2 || Shorts.fromBytes(bytes[1], bytes[0]) != (short) GZIPInputStream.GZIP_MAGIC) {
+            return bytes;
+        }
+        int most = mebibytesMax << 20;
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+            byte[] plain = in.readNBytes(most + 1);
+            if (plain.length > most) {
+                throw tooLarge();
+            }
+            return plain;
+        } catch (IOException e) {
+            throw new UsageException("'" + name + "' is compressed with gzip, but damaged or incomplete");
         }
     }
 }

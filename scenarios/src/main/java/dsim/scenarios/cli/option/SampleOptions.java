@@ -8,9 +8,11 @@ import dsim.reports.table.NumberColumns;
 import dsim.reports.table.NumberSample;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.diagram.GraphMl;
-import dsim.scenarios.study.EdgeList;
-import dsim.scenarios.study.GraphDegrees;
+import dsim.scenarios.graph.GraphDegrees;
+import dsim.scenarios.graph.GraphFile;
+import dsim.scenarios.graph.GraphFormat;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -28,8 +30,25 @@ public final class SampleOptions {
     @Option(names = "--counts", description = "Expects a value and its count in each line.")
     private boolean counts;
 
-    @Option(names = "--edges", description = "Expects an edge in each line, and takes the degrees of the nodes.")
+    @Option(
+            names = "--edges",
+            description = "Expects a graph, by default with an edge in each line, and takes its degrees.")
     private boolean edges;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            completionCandidates = FormatWords.class,
+            description = "The format of a graph, if its content does not show it: ${COMPLETION-CANDIDATES}.")
+    private Optional<String> format = Optional.empty();
+
+    /** The values of {@code --format}. */
+    static final class FormatWords implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.stream(GraphFormat.values()).map(GraphFormat::word).iterator();
+        }
+    }
 
     @Option(
             names = "--decimal",
@@ -52,9 +71,11 @@ public final class SampleOptions {
 
     private Sample parse(Console console, String file, boolean areWhole) {
         boolean isColumn = counts || column.isPresent();
-        if (edges && isColumn) {
-            throw new UsageException("--edges cannot be combined with --counts or --column");
+        if ((edges || format.isPresent()) && isColumn) {
+            throw new UsageException(
+                    (edges ? "--edges" : "--format") + " cannot be combined with --counts or --column");
         }
+        Optional<GraphFormat> chosen = format.map(SampleOptions::format);
         Optional<DecimalMark> mark = decimal.map(SampleOptions::mark);
         String text = new InputFile(
                         console,
@@ -63,10 +84,12 @@ public final class SampleOptions {
                         "expected numbers, or with --counts a value and its count in each line")
                 .text();
         try {
-            if (GraphMl.isGraphMl(text)) {
-                return sample(GraphDegrees.of(GraphMl.read(text)));
-            } else if (edges || !isColumn && EdgeList.isEdgeList(text)) {
-                return sample(EdgeList.degrees(text));
+            Optional<GraphDegrees> graph = chosen.map(known -> known.read(text))
+                    .or(() -> isColumn && !GraphFile.isMarkup(text)
+                            ? Optional.empty()
+                            : GraphFile.read(file, text, edges));
+            if (graph.isPresent()) {
+                return new Sample(graph.get().tally(), graph.get().summary());
             }
             NumberSample numbers = new NumberSample(NumberColumns.find(text, column, counts, mark), areWhole);
             if (numbers.errors() > 0) {
@@ -81,8 +104,12 @@ public final class SampleOptions {
         }
     }
 
-    private static Sample sample(GraphDegrees degrees) {
-        return new Sample(degrees.tally(), degrees.summary());
+    private static GraphFormat format(String given) {
+        return Arrays.stream(GraphFormat.values())
+                .filter(known -> known.word().equalsIgnoreCase(given))
+                .findFirst()
+                .orElseThrow(() -> new UsageException(
+                        "--format " + given + ": expected one of " + String.join(", ", new FormatWords())));
     }
 
     private static DecimalMark mark(String given) {
@@ -97,6 +124,7 @@ public final class SampleOptions {
     public ImmutableList<String> arguments() {
         ImmutableList.Builder<String> arguments = ImmutableList.builder();
         column.ifPresent(given -> arguments.add("--column", given));
+        format.ifPresent(given -> arguments.add("--format", given));
         decimal.ifPresent(given -> arguments.add("--decimal", given));
         if (counts || edges) {
             arguments.add(counts ? "--counts" : "--edges");

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.random.Seed;
 import dsim.reports.table.Cells;
+import dsim.reports.table.SeriesHeader;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,17 +62,24 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
     }
 
     static StudentList parse(String text, Optional<String> given) {
-        TextTable table = TextTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
+        TextTable table = TextTable.read(
+                SeriesHeader.named(text, lines -> lines.stream().allMatch(StudentList::isLong)),
+                KIND,
+                new TableOptions(given.isPresent(), Optional.empty()));
         if (given.isEmpty() && isOneLineOfSeeds(table)) {
             return parse(String.join("\n", table.sample().get(0).cells()), given);
         }
         boolean isOnePerRow = table.sample().stream().allMatch(row -> seeds(row).size() == 1);
         boolean hasUnnamedCells = table.sample().stream()
                 .anyMatch(row -> table.name(row.width() - 1).isEmpty());
-        Optional<Integer> column =
-                given.map(table::column).or(() -> isOnePerRow && hasUnnamedCells ? Optional.empty() : column(table));
+        Optional<Gradebook> book = Gradebook.of(table);
+        Predicate<TableRow> isStudent =
+                row -> book.map(known -> known.isStudent(row)).orElse(true);
+        Optional<Integer> column = given.map(table::column)
+                .or(() -> book.map(known -> column(table, known)))
+                .or(() -> isOnePerRow && hasUnnamedCells ? Optional.empty() : column(table));
         Map<Seed, String> names = new LinkedHashMap<>();
-        for (TableRow row : column.isEmpty() ? table.raggedRows() : table.rows()) {
+        for (TableRow row : Iterables.filter(column.isEmpty() ? table.raggedRows() : table.rows(), isStudent::test)) {
             List<String> found = column.map(index -> List.of(row.cell(index))).orElseGet(() -> seeds(row));
             Seed seed = seed(found.size() == 1 ? found.get(0) : "")
                     .orElseThrow(() -> new TableException(
@@ -111,6 +120,17 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                     .forEach(found::add);
         }
         return found;
+    }
+
+    /** The first column for student numbers that has some. */
+    private static int column(TextTable table, Gradebook book) {
+        List<Integer> columns = book.numbers(table);
+        return columns.stream()
+                .filter(column -> table.sample().stream()
+                        .filter(book::isStudent)
+                        .anyMatch(row -> seed(row.cell(column)).isPresent()))
+                .findFirst()
+                .orElse(columns.get(0));
     }
 
     /** The column that the first applicable rule selects. */

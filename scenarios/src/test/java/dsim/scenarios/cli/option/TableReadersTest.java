@@ -10,11 +10,10 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.chord.client.CsvTable;
 import dsim.algorithms.pricefeed.QuoteScript;
-import dsim.reports.stats.Tally;
 import dsim.reports.table.NumberColumns;
 import dsim.reports.table.NumberSample;
 import dsim.reports.table.TableException;
-import dsim.scenarios.study.EdgeList;
+import dsim.scenarios.graph.GraphFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -31,6 +30,12 @@ class TableReadersTest {
     @ValueSource(
             strings = {
                 "1234567~2345678",
+                "0~1234567~2345678",
+                "Student,ID,SIS User ID,Section,Lab (88)~,,,,Manual Posting~    Points"
+                        + " Possible,,,,20.00~Ada,70001,1234567,A,1~Bob,70002,2345678,A,2~\"Student, Test\",70003,,A,",
+                "First name,Last name,ID number,Last downloaded~Ada,B,1234567,1930348800~Bob,R,2345678,1930348800",
+                "Last Name\tFirst Name\tUsername\tStudent ID~B\tAda\tab\t1234567~R\tBob\tbr\t2345678~T\tT"
+                        + "\tt_previewuser\t",
                 "name,number~Ada,\"1,234,567\"~Bob,\"2,345,678\"",
                 "1;1.234.567;Ada~2;2.345.678;Bob",
                 "1234567,Ada,3~2345678,Bob,4",
@@ -94,46 +99,6 @@ class TableReadersTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Id,Source,Target,Type,Weight~0,a,b,Undirected,1.0~1,a,c,Undirected,1.0~2,a,d,Undirected,1.0",
-                "a b {}~a c {'weight': 2, 'colour': 'red'}~a d {}",
-                "# Nodes: 4 Edges: 5~# FromNodeId\tToNodeId~0\t1~1\t0~0\t2~0\t3~3\t3",
-                "from;to~1;2~1;3~4;1",
-                "from,to~mean,b~mean,c~mean,d",
-                "node1,node2~node1,node3~node1,node4",
-            })
-    void readsTheEdgesOfAStar(String form) {
-        String text = form.replace('~', '\n');
-
-        Tally degrees = EdgeList.degrees(text).tally();
-
-        assertTrue(EdgeList.isEdgeList(text));
-        assertEquals(List.of(4L, 3L, 3.0), List.of(degrees.n(), degrees.count(0), degrees.value(1)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                ",0,1~0,7,1~1,7,2~2,7,3",
-                "\"\",\"V1\",\"V2\"~\"1\",7,1~\"2\",7,2~\"3\",7,3",
-                "a -> b~a -> c~a -> d",
-                "peer,friend~p1,p2~p1,p3~p1,p4",
-                "a b~a c~d a",
-            })
-    void readsAStarWithoutKnownNames(String form) {
-        Tally degrees = EdgeList.degrees(form.replace('~', '\n')).tally();
-
-        assertEquals(List.of(4L, 3L, 3.0), List.of(degrees.n(), degrees.count(0), degrees.value(1)), form);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"peer,friend~a,b~a,c", "#a.py~# GMT Mon Jan  5 10:00:00 2026~# ~0 1~1 2~2"})
-    void refusesDoubtfulEdges(String text) {
-        assertThrows(TableException.class, () -> EdgeList.degrees(text.replace('~', '\n')), text);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
                 "price,c1,c2,time~1.1,EUR,USD,0~1350.5,USD,KRW,0.3",
                 "base,target,bid,ms~EUR,USD,1.1,0~USD,KRW,1350.5,300",
                 "# time_ms,base,quote,price~0,EUR,USD,1.1~300,USD,KRW,1350.5",
@@ -179,8 +144,13 @@ class TableReadersTest {
     @Test
     void readsOrRefusesAnyText() {
         List<String> pieces = Splitter.on('|')
-                .splitToList(
-                        "\n|\n|\n|\r|,|,|,|;|\t| |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|  |---|[|]|->|\0|\ufffe|\uffff|😀");
+                .splitToList("\n"
+                                 + "|\n"
+                                 + "|\n"
+                                 + "|\r"
+                                 + "|,|,|,|;|\t|"
+                                 + " |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|"
+                                 + "  |---|[|]|->|\0|\ufffe|\uffff|😀");
         List<Function<String, Object>> readers = List.of(
                 text -> new NumberSample(
                                 NumberColumns.find(text, Optional.empty(), text.length() % 2 == 0, Optional.empty()),
@@ -189,8 +159,8 @@ class TableReadersTest {
                 text -> StudentList.parse(text, Optional.empty()),
                 text -> CsvTable.parse(CsvTable.clean(text).text()),
                 AddressList::parse,
-                EdgeList::degrees,
-                EdgeList::isEdgeList,
+                text -> GraphFile.read("file", text, true),
+                text -> GraphFile.read("file", text, false),
                 QuoteScript::clean);
         for (int seed = 0; seed < Integer.getInteger("fuzz.texts", 2000); seed++) {
             String text = new SplittableRandom(seed)
@@ -202,7 +172,8 @@ class TableReadersTest {
                     assertNotNull(reader.apply(text));
                 } catch (RuntimeException e) {
                     assertTrue(
-                            e instanceof TableException || e.toString().contains("contains no quotes"),
+                            e instanceof TableException
+                                    || e.toString().matches("(?s).*(contains no (quotes|edges)|not supported).*"),
                             "seed " + seed + ": " + Throwables.getStackTraceAsString(e));
                 }
             }

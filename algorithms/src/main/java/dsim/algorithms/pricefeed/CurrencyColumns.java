@@ -1,0 +1,148 @@
+package dsim.algorithms.pricefeed;
+
+import java.util.stream.Stream;
+import com.google.common.collect.Iterables;
+import dsim.document.Numbers;
+import dsim.reports.table.Cells;
+import dsim.reports.table.TableKind;
+import dsim.reports.table.TableOptions;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TextTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads a table with a column for each currency or pair. If each row begins with a currency too, as in a matrix of cross rates, a
+ * cell is the price of the row's currency in that of the column. A central bank's table has its own currency in every row.
+ */
+final class CurrencyColumns {
+
+    /** A column with the price of some units in the bank's own currency, such as {@code 100 JPY}. */
+    private static final Pattern UNITS = Pattern.compile("(10{0,6}) ?([A-Z]{3})");
+
+    private static final Pattern NO_CURRENCY =
+            Pattern.compile("BID|ASK|MID|LOW|BUY|QTY|VOL|ROW|DAY|VOLUME|AMOUNT|SPREAD|MILLIS|MICROS");
+    private static final TableKind KIND =
+            new TableKind(row -> row.has(Cells::isNumber), QuoteCells.TIME + "|date|[0-9]*[a-z]{3}|(fx)?[a-z]{6}");
+
+    private final TextTable table;
+    private final List<Integer> prices;
+
+    /** The column with the currency of each row. */
+    private final Optional<Integer> bases;
+
+    private final Currency home;
+    private final int time;
+    private final QuoteCells cells;
+    private int quotes;
+
+    private CurrencyColumns(TextTable table, List<Integer> prices, Optional<Integer> bases) {
+        this.table = table;
+        this.prices = prices;
+        this.bases = bases;
+        home = home();
+        time = Stream.concat(
+                        table.columnsOf(CalendarTime::matches).stream(),
+                        table.columnsNamed(QuoteCells.TIME + "|date|day").stream())
+                .findFirst()
+                .orElse(bases.isEmpty() && !prices.contains(0) && table.sample().size() > 1 ? 0 : -1);
+        cells = new QuoteCells(table, time, prices);
+    }
+
+    /** Reads a table; empty if it has another shape. */
+    static Optional<QuoteTable> read(String text) {
+        TextTable table = TextTable.read(text, KIND, new TableOptions(true, Optional.empty()));
+        List<Integer> prices = table.columns(column -> isMarket(name(table, column)));
+        List<Integer> codes = table.sample().isEmpty()
+                ? List.of()
+                : table.columns(column -> table.sample().stream().anyMatch(row -> QuoteCells.isCode(row.cell(column))));
+        prices = prices.stream().filter(column -> !codes.contains(column)).toList();
+        boolean isWide = prices.size() > 1
+                && codes.size() <= 1
+                && table.columnsOf(QuoteCells::isPair).isEmpty();
+        return isWide
+                ? Optional.of(new CurrencyColumns(table, prices, codes.stream().findFirst()).read())
+                : Optional.empty();
+    }
+
+    /** The Bank of Canada calls its columns {@code FXUSDCAD}. */
+    private static String name(TextTable table, int column) {
+        String name = table.name(column);
+        return name.startsWith("FX") && QuoteCells.isPair(name.substring(2)) ? name.substring(2) : name;
+    }
+
+    private static boolean isMarket(String name) {
+        return (QuoteCells.isCode(name)
+                        || QuoteCells.isPair(name)
+                        || UNITS.matcher(name).matches())
+                && !NO_CURRENCY.matcher(name).matches();
+    }
+
+    /** The currency whose price is always 1, or the euro in a table that begins as those of the European Central Bank do. */
+    private Currency home() {
+        List<String> names = prices.stream().map(table::name).toList();
+        return prices.stream()
+                .filter(column -> QuoteCells.isCode(table.name(column)))
+                .filter(column ->
+                        table.sample().stream().allMatch(row -> row.cell(column).matches("1([.,]0*)?")))
+                .map(column -> Currency.of(table.name(column)))
+                .findFirst()
+                .orElse(
+                        names.subList(0, 2).equals(List.of("USD", "JPY"))
+                                        && names.contains("CZK")
+                                        && !names.contains("EUR")
+                                ? Currency.of("EUR")
+                                : QuoteCells.HOME);
+    }
+
+    private QuoteTable read() {
+        PriceColumns.refuseOthers(table, List.of());
+        int rows = 0;
+        int missing = 0;
+        for (TableRow row : table.rows()) {
+            long micros = cells.micros(row, time);
+            for (int column : prices) {
+                if (Cells.isMissing(row.cell(column))) {
+                    missing++;
+                } else {
+                    add(row, column, micros);
+                }
+            }
+            rows++;
+        }
+        return cells.table(
+                Numbers.counted(quotes, "quote") + " in " + Numbers.counted(prices.size(), "column") + meaning()
+                        + "; " + table.summary(List.of(), rows)
+                        + (missing == 0 ? "" : "; " + Numbers.counted(missing, "cell") + " without a price"));
+    }
+
+    private void add(TableRow row, int column, long micros) {
+        String name = name(table, column);
+        Matcher units = UNITS.matcher(name);
+        Currency base = bases.map(at -> cells.currency(row, at)).orElse(home);
+        if (QuoteCells.isPair(name)) {
+            cells.add(
+                    row, column, micros, QuoteCells.first(name), QuoteCells.second(name), cells.price(row, column, 1));
+        } else if (units.matches()) {
+            double price = cells.price(row, column, Long.parseLong(units.group(1)));
+            cells.add(row, column, micros, Currency.of(units.group(2)), base, price);
+        } else if (base.toString().equals(name)) {
+            return; // the diagonal
+        } else {
+            cells.add(row, column, micros, base, Currency.of(name), cells.price(row, column, 1));
+        }
+        quotes++;
+    }
+
+    private String meaning() {
+        if (prices.stream().anyMatch(column -> QuoteCells.isPair(name(table, column)))) {
+            return " of pairs";
+        } else if (bases.isPresent()) {
+            return ", each the price of the row's currency in that of the column";
+        }
+        return ", all against " + (home.equals(QuoteCells.HOME) ? "one unnamed currency, here XXX" : home)
+                + ", so that they form no cycle";
+    }
+}

@@ -1,0 +1,123 @@
+package dsim.algorithms.pricefeed;
+
+import com.google.common.collect.ImmutableList;
+import dsim.reports.table.Cells;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TextTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * The columns that together give the price of a row.
+ *
+ * @param prices one column, or those of bid and ask
+ * @param units the column that says how many units of the base have that price
+ */
+record PriceColumns(List<Integer> prices, Optional<Integer> units) {
+
+    static final String BID = "(best)?bid(price|rate)?";
+    static final String ASK = "(best)?(ask|offer)(price|rate)?";
+    static final String UNITS = "units?|nominal|per|einheit(en)?";
+
+    /** Names that mean units at some banks, and the volume of a trade elsewhere. */
+    static final String AMOUNT = "amount|quantity|qty|scale|multiplier|factor";
+
+    private static final Pattern POWER_OF_TEN = Pattern.compile("10{0,6}");
+    private static final Pattern SIDE = Pattern.compile("(?i)bid|ask|offer|buy|sell");
+
+    static PriceColumns of(int price) {
+        return new PriceColumns(List.of(price), Optional.empty());
+    }
+
+    /**
+     * Finds the columns by their names.
+     *
+     * @param unitNames the names that mean units
+     * @param single finds the price if the table has no bid and ask
+     */
+    static PriceColumns named(TextTable table, String unitNames, IntSupplier single) {
+        Optional<Integer> units = table.columnsNamed(unitNames).stream()
+                .filter(table.columnsOf(Cells::hasDigit)::contains)
+                .findFirst();
+        refuseOthers(table, units.stream().toList());
+        List<Integer> prices =
+                pair(table, BID, ASK).or(() -> bankPair(table)).orElseGet(() -> List.of(single.getAsInt()));
+        return new PriceColumns(prices, units);
+    }
+
+    private static Optional<List<Integer>> pair(TextTable table, String bid, String ask) {
+        List<Integer> bids = table.columnsNamed(bid);
+        List<Integer> asks = table.columnsNamed(ask);
+        return bids.isEmpty() || asks.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        List.of(table.only(bids, "the bid", "rename one"), table.only(asks, "the ask", "rename one")));
+    }
+
+    /** Banks name the lower price "buy", and brokers the higher one. */
+    private static Optional<List<Integer>> bankPair(TextTable table) {
+        return pair(table, "buy(ing)?(price|rate)?", "sell(ing)?(price|rate)?")
+                .filter(table.columnsOf(Cells::isNumber)::containsAll)
+                .map(both -> {
+                    QuoteCells cells = new QuoteCells(table, -1, both);
+                    TableRow row = table.sample().get(0);
+                    return cells.price(row, both.get(0), 1) <= cells.price(row, both.get(1), 1)
+                            ? both
+                            : List.of(both.get(1), both.get(0));
+                });
+    }
+
+    /** Refuses a table with a column that may change the meaning of its prices, other than those that are used. */
+    static void refuseOthers(TextTable table, List<Integer> used) {
+        for (int column : table.columns(each -> !used.contains(each))) {
+            List<String> values =
+                    table.sample().stream().map(row -> row.cell(column)).toList();
+            String name = Cells.key(table.name(column));
+            String advice;
+            if (values.isEmpty()) {
+                return;
+            } else if (name.equals("side") || values.stream().allMatch(SIDE.asMatchPredicate())) {
+                advice = "says which side a price is for: write both in one row, in columns named bid and ask";
+            } else if (name.matches("(is)?(inverse|inverted)|direction|quotation")) {
+                advice = "may invert a price: swap base and quote in those rows, and remove the column";
+            } else if (name.matches(UNITS + "|" + AMOUNT)
+                    && values.stream().map(Cells::whole).allMatch(POWER_OF_TEN.asMatchPredicate())
+                    && values.stream().distinct().count() > 1) {
+                advice = "may be the number of units that a price is for: then use the columns base,quote,units,price,"
+                        + " otherwise name it 'volume'";
+            } else {
+                continue;
+            }
+            throw table.mistake(
+                    table.sample().get(0),
+                    column,
+                    Cells.shown(table.hasHeader() ? table.name(column) : values.get(0)) + " " + advice);
+        }
+    }
+
+    /** All columns that are read. */
+    ImmutableList<Integer> used() {
+        return ImmutableList.<Integer>builder()
+                .addAll(units.stream().toList())
+                .addAll(prices)
+                .build();
+    }
+
+    /** The number of units of a row. */
+    long units(TextTable table, TableRow row) {
+        if (units.isEmpty()) {
+            return 1;
+        }
+        String number = Cells.whole(row.cell(units.get()));
+        if (!POWER_OF_TEN.matcher(number).matches()) {
+            throw table.mistake(
+                    row,
+                    units.get(),
+                    "expected the units that the price is for, such as 1 or 100, found " + Cells.shown(number)
+                            + ": if the column has the size of a trade, name it 'volume'");
+        }
+        return Long.parseLong(number);
+    }
+}

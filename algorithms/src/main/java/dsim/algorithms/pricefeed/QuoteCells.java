@@ -1,0 +1,189 @@
+package dsim.algorithms.pricefeed;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.reports.table.Cells;
+import dsim.reports.table.DecimalMark;
+import dsim.reports.table.TableException;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TextTable;
+import dsim.reports.table.TimeUnits;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Parses the cells of a table of rates, whatever its shape, and collects its quotes. */
+final class QuoteCells {
+
+    /** The names of a column of times. */
+    static final String TIME =
+            "(time|timestamp|t|at|elapsed|zeit|epoch|unixtime)(in)?([mnu\u00b5]?s|sec|seconds|millis|milliseconds|micros|microseconds|min|h)?"
+                + "|ms|seconds|millis|milliseconds|micros|microseconds";
+
+    /** ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it. */
+    static final Currency HOME = Currency.of("XXX");
+
+    private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
+    private static final Pattern PAIR = Pattern.compile("[A-Z]{3}[-/_.:]?[A-Z]{3}(=X)?");
+    private static final ImmutableMap<String, BigDecimal> MICROS = ImmutableMap.of(
+            "ns", new BigDecimal("0.001"),
+            "us", BigDecimal.ONE,
+            "ms", BigDecimal.valueOf(1_000),
+            "s", BigDecimal.valueOf(1_000_000),
+            "min", BigDecimal.valueOf(60_000_000),
+            "h", BigDecimal.valueOf(3_600_000_000L));
+
+    private final TextTable table;
+    private final DecimalMark mark;
+    private final Optional<String> timeUnit;
+
+    /** The columns of dates, and of times of day without a date. */
+    private final List<Integer> dates;
+
+    private final List<Integer> hours;
+    private final List<Quote> quotes = new ArrayList<>();
+    private boolean hasDates;
+
+    /**
+     * Prepares to read a table.
+     *
+     * @param time the column of the times; -1 if there is none
+     * @param prices the columns of the prices
+     */
+    QuoteCells(TextTable table, int time, List<Integer> prices) {
+        this.table = table;
+        dates = table.columnsOf(CalendarTime::matches);
+        hours = table.columnsOf(cell -> cell.matches("[0-9]{1,2}:[0-9]{2}.*"));
+        mark = table.decimalMark(
+                ImmutableList.<Integer>builder().add(time).addAll(prices).build());
+        timeUnit = TimeUnits.ofColumn(table.name(time));
+    }
+
+    static boolean isCode(String cell) {
+        return CODE.matcher(cell).matches();
+    }
+
+    /** Whether a cell is a pair such as {@code EUR/USD}, {@code EUR-USD} or {@code EURUSD}. */
+    static boolean isPair(String cell) {
+        return PAIR.matcher(cell).matches();
+    }
+
+    static Currency first(String pair) {
+        return Currency.of(pair.substring(0, Currency.LETTERS));
+    }
+
+    static Currency second(String pair) {
+        int end = pair.length() - (pair.endsWith("=X") ? 2 : 0);
+        return Currency.of(pair.substring(end - Currency.LETTERS, end));
+    }
+
+    Currency currency(TableRow row, int column) {
+        String code = row.cell(column);
+        try {
+            return Currency.of(code);
+        } catch (IllegalArgumentException e) {
+            String upper = code.toUpperCase(Locale.ROOT);
+            throw table.mistake(row, column, e.getMessage() + (isCode(upper) ? ". Did you mean " + upper + "?" : ""));
+        }
+    }
+
+    /** The price of one unit, if the cell has that of several. */
+    double price(TableRow row, int column, long units) {
+        return mark.plain(row.cell(column))
+                .map(price -> units == 1
+                        ? Double.parseDouble(price)
+                        : new BigDecimal(price)
+                                .divide(BigDecimal.valueOf(units), MathContext.DECIMAL128)
+                                .doubleValue())
+                .filter(Quote::isPrice)
+                .orElseThrow(() -> table.mistake(
+                        row, column, "expected a positive price such as 1.25, found " + Cells.shown(row.cell(column))));
+    }
+
+    /** The time of a row; 0 if the column is -1. */
+    long micros(TableRow row, int column) {
+        if (column < 0) {
+            return 0;
+        } else if (!dates.isEmpty() && (dates.contains(column) || hours.contains(column))) {
+            return calendarMicros(row, dates.contains(column) ? column : dates.get(0));
+        }
+        String cell = row.cell(column);
+        String unit = Cells.unit(cell);
+        Optional<BigDecimal> amount =
+                mark.plain(Cells.amount(cell)).map(BigDecimal::new).filter(time -> time.signum() >= 0);
+        Optional<BigDecimal> micros = amount.flatMap(time -> Optional.ofNullable(
+                        MICROS.get(unit.isEmpty() ? timeUnit.orElseGet(() -> unitOf(time)) : unit))
+                .map(time::multiply));
+        if (micros.isEmpty()) {
+            throw table.mistake(
+                    row,
+                    column,
+                    "expected a time in seconds such as 1.5, with a unit such as 1500ms, or such as 2031-03-04"
+                            + " 09:00:00, found "
+                            + Cells.shown(cell));
+        } else if (micros.get().compareTo(BigDecimal.valueOf(Quote.LATEST)) > 0) {
+            throw table.mistake(
+                    row, column, "more than 292 years" + (unit.isEmpty() ? "; for microseconds add us" : ""));
+        }
+        return micros.get().setScale(0, RoundingMode.HALF_EVEN).longValue(); // programs write 0.30000000000000004
+    }
+
+    /** Times since 1970 have 10 digits in seconds from the year 2001 on, and three more for each smaller unit. */
+    private static String unitOf(BigDecimal time) {
+        return switch (time.precision() - time.scale()) {
+            case 13 -> "ms";
+            case 16 -> "us";
+            case 19 -> "ns";
+            default -> "s";
+        };
+    }
+
+    private long calendarMicros(TableRow row, int column) {
+        hasDates = true;
+        String date = row.cell(column);
+        String time = hours.isEmpty() || date.contains(":") ? date : date + " " + row.cell(hours.get(0));
+        return CalendarTime.micros(time)
+                .filter(Quote::isTime)
+                .orElseThrow(() -> table.mistake(
+                        row,
+                        column,
+                        "expected a time from 1970 to 2261 such as 2031-03-04 09:00:00, found " + Cells.shown(time)));
+    }
+
+    /**
+     * Adds a quote.
+     *
+     * @param column the place of its second currency
+     */
+    void add(TableRow row, int column, long micros, Currency base, Currency in, double price) {
+        if (quotes.size() == QuoteScript.MOST) {
+            throw new TableException(row.line(), "a script has at most " + QuoteScript.MOST + " quotes");
+        } else if (base.equals(in)) {
+            throw table.mistake(row, column, "a quote needs two different currencies, not " + base + " and " + in);
+        }
+        quotes.add(new Quote(micros, base, in, price));
+    }
+
+    /** The quotes in the order of the file. Those with dates are sorted, since banks list the newest first or one market after another. */
+    QuoteTable table(String summary) {
+        if (hasDates) {
+            quotes.sort(Comparator.comparingLong(Quote::micros));
+        }
+        ImmutableList.Builder<QuoteScript.Row> rows = ImmutableList.builder();
+        long latest = 0;
+        for (Quote quote : quotes) {
+            latest = Math.max(latest, quote.micros());
+            rows.add(new QuoteScript.Row(latest, quote));
+        }
+        return new QuoteTable(
+                new QuoteScript(rows.build()),
+                hasDates ? quotes.get(0).micros() : 0,
+                summary + (hasDates ? "; in the order of their dates" : ""));
+    }
+}

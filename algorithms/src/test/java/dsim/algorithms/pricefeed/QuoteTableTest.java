@@ -1,0 +1,52 @@
+package dsim.algorithms.pricefeed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A tilde is a line break. {@code date -ud 2031-03-04 +%s} prints 1930348800. */
+class QuoteTableTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "time,pair,price~1,EURUSD,1.1~2,GBP-USD,1.25 | 1,EUR,USD,1.1~2,GBP,USD,1.25",
+                "time,pair,price~2031-03-04T01:00:00.5+01:00,EUR/USD,1.1 | 1930348800.5,EUR,USD,1.1",
+                "date,time,pair,price~04.03.2031,00:01,EUR/USD,1.1 | 1930348860,EUR,USD,1.1",
+                "timestamp,symbol,price~1930348800250,EURUSD,1.1 | 1930348800.25,EUR,USD,1.1",
+                "base,quote,units,rate~JPY,SEK,100,7.5 | JPY,SEK,0.075",
+                "SYMBOL,BID,ASK~EURUSD,1.2,1.25 | EUR,USD,1.2~USD,EUR,0.8",
+                ",USD,EUR~USD,1,0.9~EUR,1.1,1 | USD,EUR,0.9~EUR,USD,1.1",
+                "Date, USD, JPY, CZK, ~5 March 2031, 1.2, N/A, N/A, ~4 March 2031, 1.1, 150, N/A,"
+                        + " | 1930348800,EUR,USD,1.1~1930348800,EUR,JPY,150~1930435200,EUR,USD,1.2",
+                "Date;1 EUR;100 JPY~04.03.2031;25,5;16,5 | 1930348800,EUR,XXX,25.5~1930348800,JPY,XXX,0.165",
+                "Country;Amount;Code;Rate~EMU;1;EUR;25,5~Japan;100;JPY;16,5 | EUR,XXX,25.5~JPY,XXX,0.165",
+            })
+    void readsPublishedForms(String table, String plain) {
+        assertEquals(
+                QuoteScript.parse(plain.replace('~', '\n')),
+                QuoteTable.read(table.replace('~', '\n')).script(),
+                table);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "pair,side,price~EURUSD,bid,1.1~EURUSD,ask,1.2 | bid and ask",
+                "base,quote,amount,rate~EUR,SEK,1,11~JPY,SEK,100,7.5 | units",
+                "base,quote,units,rate~EUR,SEK,250,11 | volume",
+                "time,pair,price~03/04/2031,EURUSD,1.1 | 2031-03-04",
+            })
+    void refusesWhatMayChangeAPrice(String table, String remedy) {
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> QuoteTable.read(table.replace('~', '\n')), table)
+                .getMessage();
+
+        assertTrue(message.contains(remedy), message);
+    }
+}

@@ -1,0 +1,24 @@
+package dsim.reports.table;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The header {@code 0} that pandas writes above a series without a name. */
+public final class SeriesHeader {
+
+    private SeriesHeader() {}
+
+    /**
+     * A text with a name in place of that header.
+     *
+     * @param isHeader decides by the lines below a first line {@code 0} whether it is one
+     */
+    public static String named(String text, Predicate<List<String>> isHeader) {
+        if (!text.startsWith("0\n") && !text.startsWith("0\r")) {
+            return text;
+        }
+        List<String> below =
+                text.lines().skip(1).filter(line -> !line.isBlank()).toList();
+        return !below.isEmpty() && isHeader.test(below) ? "(header 0)" + text.substring(1) : text;
+    }
+}

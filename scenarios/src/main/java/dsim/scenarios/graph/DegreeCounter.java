@@ -1,0 +1,130 @@
+package dsim.scenarios.graph;
+
+import com.google.common.primitives.ImmutableLongArray;
+import com.google.common.primitives.Ints;
+import dsim.document.Numbers;
+import dsim.reports.stats.Tally;
+import dsim.reports.table.Cells;
+import dsim.reports.table.TableException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects edges as pairs of numbers, in far less memory than a graph needs. A file either names its nodes, or {@linkplain
+ * #declare declares} how many there are and numbers them from 1.
+ */
+final class DegreeCounter {
+
+    private static final int DECLARED_MAX = 50_000_000;
+    private static final int INDEX_DIGITS = 7;
+
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final ImmutableLongArray.Builder edges = ImmutableLongArray.builder();
+    private final List<String> remarks = new ArrayList<>();
+    private String direction = "no direction stated";
+    private int nodes;
+
+    /** As {@link #numbers}, for names that are small numbers, as in most large files. It takes a fraction of the time and memory. */
+    private int[] indexed = new int[0];
+
+    /** Adds a node unless it is known, and returns its number. */
+    int node(String name) {
+        int index = index(name);
+        if (index < 0) {
+            return numbers.computeIfAbsent(name, any -> ++nodes);
+        }
+        indexed = Ints.ensureCapacity(indexed, index + 1, index);
+        if (indexed[index] == 0) {
+            indexed[index] = ++nodes;
+        }
+        return indexed[index];
+    }
+
+    boolean has(String name) {
+        int index = index(name);
+        return index < 0 ? numbers.containsKey(name) : index < indexed.length && indexed[index] > 0;
+    }
+
+    private static int index(String name) {
+        return name.length() <= INDEX_DIGITS && Cells.isDigits(name) && name.charAt(0) != '0'
+                ? Integer.parseInt(name)
+                : -1;
+    }
+
+    void edge(String source, String target) {
+        add(node(source), node(target));
+    }
+
+    /** Sets the number of nodes, as a line of the file states it. */
+    void declare(int line, long count) {
+        if (count > DECLARED_MAX) {
+            throw new TableException(line, "a graph has at most " + Numbers.grouped(DECLARED_MAX) + " nodes");
+        }
+        nodes = (int) count;
+    }
+
+    /** Adds an edge that a line of the file gives by the numbers of declared nodes. */
+    void edge(int line, long source, long target) {
+        if (Math.min(source, target) < 1 || Math.max(source, target) > nodes) {
+            throw new TableException(
+                    line, "an edge from " + source + " to " + target + ", but the nodes are 1 to " + nodes);
+        }
+        add((int) source, (int) target);
+    }
+
+    private void add(int a, int b) {
+        edges.add((long) Math.min(a, b) << Integer.SIZE | Math.max(a, b));
+    }
+
+    void directed(boolean isDirected) {
+        direction = isDirected ? "directed" : "undirected";
+    }
+
+    /** Records that sources and targets are different kinds of nodes. */
+    void bipartite() {
+        direction = "bipartite";
+    }
+
+    /** Adds a clause to the summary. */
+    void remark(String clause) {
+        remarks.add(clause);
+    }
+
+    /** The degrees, with a summary that begins with the name of the format. */
+    GraphDegrees degrees(String format) {
+        long[] sorted = edges.build().toArray();
+        Arrays.sort(sorted);
+        int[] degrees = new int[nodes];
+        long links = 0;
+        long loops = 0;
+        for (int i = 0; i < sorted.length; i++) {
+            int low = (int) (sorted[i] >> Integer.SIZE);
+            int high = (int) sorted[i];
+            if (low == high) {
+                loops++;
+            } else if (i == 0 || sorted[i] != sorted[i - 1]) {
+                degrees[low - 1]++;
+                degrees[high - 1]++;
+                links++;
+            }
+        }
+        if (links == 0) {
+            throw new IllegalArgumentException("the file contains no edges between two nodes (" + format + ")");
+        }
+        long repeated = sorted.length - links - loops;
+        List<String> clauses = new ArrayList<>();
+        clauses.add(format + ", " + direction + ": the degrees of " + Numbers.counted(nodes, "node") + " with "
+                + Numbers.counted(links, "undirected link"));
+        if (repeated > 0) {
+            clauses.add(Numbers.counted(repeated, "repeated or opposite edge") + " merged");
+        }
+        if (loops > 0) {
+            clauses.add(Numbers.counted(loops, "loop") + " left out");
+        }
+        clauses.addAll(remarks);
+        return new GraphDegrees(Tally.of(degrees), String.join("; ", clauses));
+    }
+}

@@ -1,0 +1,237 @@
+package dsim.scenarios.graph;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import dsim.reports.table.Cells;
+import dsim.reports.table.Comments;
+import dsim.reports.table.TableException;
+import dsim.reports.table.TableKind;
+import dsim.reports.table.TableOptions;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TextTable;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads a graph from a table with an edge in each row, as Gephi, NetworkX, SNAP and KONECT write it. Names of nodes are text. */
+final class EdgeList {
+
+    private static final String SOURCE = "(source|src|from)(node)?(id)?|node1";
+    private static final String TARGET = "(target|dst|dest|destination|to)(node)?(id)?|node2";
+    private static final TableKind KIND = new TableKind(row -> row.filled() > 1, SOURCE + "|" + TARGET);
+    private static final TableOptions COLUMNS = new TableOptions(true, Optional.empty());
+    private static final Pattern COMMENTED_HEADER =
+            Pattern.compile("(?i)[#%]\\s*+(" + SOURCE + ")[\\s,;]++(" + TARGET + ")\\b");
+
+    /** The first line of KONECT and of SNAP. */
+    private static final Pattern KIND_OF_GRAPH =
+            Pattern.compile("\\s*+(?:% ?(sym|asym|bip)\\b|# (Directed|Undirected) graph)");
+
+    private static final int HEAD_LINES = 50;
+
+    private final TextTable table;
+    private final int source;
+    private final int target;
+
+    private EdgeList(TextTable table) {
+        this.table = table;
+        if (isNamed(table)) {
+            source = table.only(table.columnsNamed(SOURCE), "the source", "rename one");
+            target = table.only(table.columnsNamed(TARGET), "the target", "rename one");
+        } else {
+            TableRow first = table.sample().get(0);
+            source = first.width() > 2 && (table.isIndex(0) || first.cell(0).isEmpty()) ? 1 : 0;
+            target = source + (first.cell(source + 1).matches("<?--?>?|[\u2192\u2194]") ? 2 : 1);
+        }
+    }
+
+    /** Whether a text shows that it is an edge list: by its header, by its first comment, or by NetworkX's attributes. */
+    static boolean matches(String text) {
+        List<String> head = text.lines().limit(HEAD_LINES).toList();
+        TextTable table = table(String.join("\n", head));
+        return isNamed(table)
+                || KIND_OF_GRAPH.matcher(text).lookingAt()
+                        && TableRow.usualSize(table.sample()) > 1
+                        && !table.hasHeader()
+                || head.stream().anyMatch(EdgeList::isCommentedHeader)
+                || !table.hasHeader()
+                        && head.stream()
+                                .map(Comments::removed)
+                                .anyMatch(line -> !withoutAttributes(line).equals(line));
+    }
+
+    static boolean isCommentedHeader(String line) {
+        return COMMENTED_HEADER.matcher(line).lookingAt();
+    }
+
+    private static boolean isNamed(TextTable table) {
+        return !table.columnsNamed(SOURCE).isEmpty()
+                && !table.columnsNamed(TARGET).isEmpty();
+    }
+
+    private static String withoutAttributes(String line) {
+        int brace = line.indexOf('{');
+        return brace > 0 && line.stripTrailing().endsWith("}") ? line.substring(0, brace - 1) : line;
+    }
+
+    private static TextTable table(String text) {
+        return TextTable.read(text, KIND, COLUMNS);
+    }
+
+    private static TextTable edges(String text) {
+        String plain = text.contains("{")
+                ? text.lines().map(EdgeList::withoutAttributes).collect(Collectors.joining("\n"))
+                : text;
+        TextTable table = table(Hashtags.masked(plain, EdgeList::table));
+        if (table.sample().isEmpty()) {
+            throw new TableException(1, "the file contains no edges");
+        }
+        return table;
+    }
+
+    /**
+     * Reads the edges. Without a header, the first two columns are the nodes.
+     *
+     * @param mayBeRagged whether rows without a header may differ in length, which otherwise suggests an adjacency list
+     * @throws TableException if a row is not an edge
+     */
+    static void read(String text, boolean mayBeRagged, DegreeCounter graph) {
+        Matcher first = KIND_OF_GRAPH.matcher(text);
+        String kind = !first.lookingAt() ? "" : first.group(first.group(1) == null ? 2 : 1);
+        if (kind.equals("bip")) {
+            graph.bipartite();
+        } else if (!kind.isEmpty()) {
+            graph.directed(kind.equals("asym") || kind.equals("Directed"));
+        }
+        // KONECT numbers both sides from 1, so the second side gets names that no cell has.
+        new EdgeList(edges(text)).read(mayBeRagged || !kind.isEmpty(), kind.equals("bip") ? " " : "", graph);
+    }
+
+    private void read(boolean mayBeRagged, String targetPrefix, DegreeCounter graph) {
+        int size = TableRow.usualSize(table.sample());
+        TableRow first = table.sample().get(0);
+        boolean mayBeNames =
+                !table.hasHeader() && (first.cell(0).isEmpty() || !first.has(Cells::hasDigit) || isWordsAboveNumbers());
+        boolean isNamed = isNamed(table);
+        int rows = 0;
+        for (TableRow row : Iterables.skip(table.rows(), mayBeNames ? 1 : 0)) {
+            if (!isNamed && !mayBeRagged && row.cells().size() != size) {
+                throw new TableException(
+                        row.line(),
+                        "expected an edge of " + size + " cells, found "
+                                + row.cells().size()
+                                + ": give --format adjlist if a line has a node and its neighbours"
+                                + (row.width() > 1 ? ", or --format edgelist to take the first two cells" : ""));
+            }
+            graph.edge(node(row, source), targetPrefix.concat(node(row, target)));
+            rows++;
+        }
+        if (mayBeNames && isEdge(first, graph)) {
+            graph.edge(node(first, source), targetPrefix.concat(node(first, target)));
+            rows++;
+        } else if (mayBeNames) {
+            graph.remark("line " + first.line() + " is the header");
+        } else if (isNamed && (graph.has(table.name(source)) || graph.has(table.name(target)))) {
+            graph.edge(table.name(source), table.name(target)); // nodes called node1 and node2
+        }
+        graph.remark(table.summary(List.of(source, target), rows));
+    }
+
+    /** Whether the first row has words such as {@code id1,id2} where all others have numbers. */
+    private boolean isWordsAboveNumbers() {
+        List<TableRow> rows = table.sample();
+        return !Cells.isNumber(rows.get(0).cell(source))
+                && !Cells.isNumber(rows.get(0).cell(target))
+                && rows.stream().skip(1).allMatch(this::isNumbered);
+    }
+
+    private boolean isNumbered(TableRow row) {
+        return Cells.isNumber(row.cell(source)) && Cells.isNumber(row.cell(target));
+    }
+
+    /** The same node may be written with composed or separate accents, and by pandas as 7 or 7.0. */
+    private static String node(TableRow row, int column) {
+        String cell = row.cell(column);
+        if (Cells.isDigits(cell)) {
+            return cell;
+        }
+        String name = Hashtags.unmasked(cell);
+        if (name.isEmpty() || name.startsWith("#") && Cells.isMissing(name)) { // an error of a spreadsheet
+            throw new TableException(row.line(), "an edge needs two nodes");
+        }
+        return Normalizer.normalize(Cells.withoutPointZero(name), Normalizer.Form.NFC);
+    }
+
+    /**
+     * Whether the first row is an edge and not a header.
+     *
+     * @param others the edges of the other rows
+     * @throws TableException if it may be both
+     */
+    private boolean isEdge(TableRow first, DegreeCounter others) {
+        List<TableRow> rows = table.sample();
+        if (first.cell(0).isEmpty() && rows.size() > 1) {
+            return false;
+        } else if (rows.size() == 1 || others.has(node(first, source)) || others.has(node(first, target))) {
+            return true;
+        } else if (rows.stream().skip(1).allMatch(row -> Cells.hasDigit(row.cell(source)))) {
+            return false;
+        }
+        throw new TableException(
+                first.line(),
+                Cells.shown(Hashtags.unmasked(String.join(" ", first.cells())))
+                        + " may be an edge or a header: the first line has to name the columns source and target");
+    }
+
+    /**
+     * Refuses a table that would be fitted as measurements although its rows may be edges.
+     *
+     * @throws TableException with the options for both readings
+     */
+    static void refuseDoubtful(String text) {
+        TextTable table = table(Lines.head(text));
+        List<TableRow> rows = table.sample();
+        if (rows.size() < 4 || TableRow.usualSize(rows) < 2) {
+            return;
+        }
+        EdgeList list = new EdgeList(table);
+        List<TableRow> below = rows.subList(1, rows.size());
+        if (list.mayBeEdges(rows.get(0), below)) {
+            int last = below.get(0).width();
+            throw new TableException(
+                    below.get(0).line(),
+                    Cells.shown(String.join(" ", below.get(0).cells()))
+                            + " may be an edge: give --edges for the degrees"
+                            + (Cells.isNumber(below.get(0).cell(last - 1))
+                                    ? ", or --column " + last + " for the numbers of that column"
+                                    : ""));
+        }
+    }
+
+    /**
+     * Whether rows begin with two names that recur, or are two whole numbers below a header of which the first repeats. In a table
+     * of measurements, each row is about something else.
+     */
+    private boolean mayBeEdges(TableRow first, List<TableRow> below) {
+        ImmutableSet<String> sources =
+                below.stream().map(row -> row.cell(source)).collect(ImmutableSet.toImmutableSet());
+        ImmutableSet<String> targets =
+                below.stream().map(row -> row.cell(target)).collect(ImmutableSet.toImmutableSet());
+        boolean hasHeader = table.hasHeader() || !first.has(Cells::isNumber);
+        boolean sourcesRepeat = sources.size() < below.size();
+        boolean overlap = 5 * Sets.intersection(sources, targets).size() >= targets.size();
+        if (first.has(cell -> Cells.key(cell).matches("degrees?|deg"))) {
+            return false;
+        } else if (below.stream().allMatch(this::isNumbered)) {
+            return hasHeader && sourcesRepeat && overlap && TableRow.usualSize(below) == target + 1;
+        }
+        boolean areNames = below.stream()
+                .noneMatch(row -> row.cell(target).isEmpty() || Cells.isNumber(Cells.amount(row.cell(target))));
+        boolean isWeighted = !hasHeader || Cells.key(first.cell(target + 1)).equals("weight");
+        return areNames && (overlap || isWeighted && (sourcesRepeat || targets.size() < below.size()));
+    }
+}

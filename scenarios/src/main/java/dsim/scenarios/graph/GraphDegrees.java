@@ -1,0 +1,10 @@
+package dsim.scenarios.graph;
+
+import dsim.reports.stats.Tally;
+
+/**
+ * The degrees of a user's graph: for each node, the number of other nodes that it has a link with.
+ *
+ * @param summary what was read, merged and left out
+ */
+public record GraphDegrees(Tally tally, String summary) {}

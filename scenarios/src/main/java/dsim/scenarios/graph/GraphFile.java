@@ -1,0 +1,79 @@
+package dsim.scenarios.graph;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.Files;
+import dsim.reports.table.TableException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Decides whether a file is a graph, and in which format: by its content, or else by the ending of its name. */
+public final class GraphFile {
+
+    /** Formats without a reader, by how their files begin. */
+    private static final ImmutableMap<String, String> FOREIGN = ImmutableMap.of(
+            "\\{\\s*+\"", "JSON",
+            "(?i)dl[\\s,]++n[rc]?\\s*+=", "UCINET's DL",
+            "(?i)nodedef>", "GDF",
+            "(#.*+\\s++)?LEDA\\.GRAPH", "LEDA",
+            "\\(tlp ", "Tulip",
+            "<\\?xml", "XML other than GraphML and GEXF");
+
+    /** Formats without a reader that only the ending of the name shows. */
+    private static final String FOREIGN_ENDINGS = "lgl|tgf|g6|s6";
+
+    private GraphFile() {}
+
+    /**
+     * Reads a file if it is a graph.
+     *
+     * @param isGraph whether the user has said so; a file that shows no other format is then an edge list
+     * @return empty if the file is to be read as measurements
+     * @throws IllegalArgumentException if the graph is malformed, or if the file may be a graph as well as measurements
+     */
+    public static Optional<GraphDegrees> read(String name, String text, boolean isGraph) {
+        String ending = Files.getFileExtension(Ascii.toLowerCase(name).replaceFirst("\\.gz$", ""));
+        Optional<GraphFormat> format = GraphFormat.ofContent(text).or(() -> GraphFormat.ofEnding(ending));
+        if (format.isEmpty()) {
+            refuseForeign(ending, text);
+        }
+        if (format.isPresent() ? format.get() == GraphFormat.EDGELIST : isGraph) {
+            DegreeCounter graph = new DegreeCounter();
+            EdgeList.read(text, false, graph);
+            return Optional.of(graph.degrees(GraphFormat.EDGELIST.title()));
+        } else if (format.isEmpty()) {
+            refuseDoubtful(text);
+        }
+        return format.map(known -> known.read(text));
+    }
+
+    /** Whether a text is a graph even if the user has chosen a column. */
+    public static boolean isMarkup(String text) {
+        return text.stripLeading().startsWith("<")
+                && GraphFormat.ofContent(text).isPresent();
+    }
+
+    private static void refuseForeign(String ending, String text) {
+        Optional<String> foreign = FOREIGN.entrySet().stream()
+                .filter(mark -> Pattern.compile(mark.getKey())
+                        .matcher(Lines.head(text).stripLeading())
+                        .lookingAt())
+                .map(mark -> mark.getValue())
+                .findFirst()
+                .or(() -> Optional.of(Ascii.toUpperCase(ending)).filter(any -> ending.matches(FOREIGN_ENDINGS)));
+        if (foreign.isPresent()) {
+            throw new IllegalArgumentException(
+                    foreign.get() + " is not supported: save a graph as GraphML, and measurements as CSV");
+        }
+    }
+
+    private static void refuseDoubtful(String text) {
+        EdgeList.refuseDoubtful(text);
+        if (AdjacencyList.mayMatch(text)) {
+            throw new TableException(
+                    Lines.filled(text).next().line(),
+                    "the numbers may be nodes or measurements: give --format adjlist if a line has a node and its"
+                            + " neighbours, --edges if it has an edge, or --column NAME|N|all for measurements");
+        }
+    }
+}

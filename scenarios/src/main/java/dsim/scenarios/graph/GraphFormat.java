@@ -1,0 +1,103 @@
+package dsim.scenarios.graph;
+
+import com.google.common.base.Ascii;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The formats of graphs, in the order in which a file is compared with them. */
+public enum GraphFormat {
+    GRAPHML("GraphML", "graphml", isXml("graphml"), Importers::graphMl),
+    GEXF("GEXF", "gexf", isXml("gexf"), Importers::gexf),
+    MTX("Matrix Market", "mtx", begins("(?i)\\A\\s*+%%? ?MatrixMarket"), MatrixMarket::read),
+    GML("GML", "gml", begins("(?m)^(Creator .*)?[ \\t]*+graph\\s*+\\[(?!\\s*+\\w++\\s*+=)"), Importers::gml),
+    DOT(
+            "DOT",
+            "dot|gv",
+            begins("(?im)^[ \\t]*+(strict\\s++)?(di)?graph\\b[^{;,\\n]*+\\s*+\\{(?!['}])"),
+            Importers::dot),
+    PAJEK("Pajek", "paj", GraphFormat::isPajek, Pajek::read),
+    DIMACS("DIMACS", "dimacs|col|clq", GraphFormat::isDimacs, Importers::dimacs),
+    METIS("METIS", "metis", Metis::matches, Metis::read),
+    MATRIX("adjacency matrix", "", AdjacencyMatrix::matches, AdjacencyMatrix::read),
+    /** NetworkX writes the time into the second line. */
+    ADJLIST("adjacency list", "adjlist", begins("\\A#.*+\\R# GMT \\w{3} \\w{3} "), AdjacencyList::read),
+    EDGELIST("edge list", "edges|edgelist|ncol", EdgeList::matches, (text, graph) -> EdgeList.read(text, true, graph));
+
+    private final String title;
+    private final String endings;
+
+    @SuppressWarnings("ImmutableEnumChecker") // functions without state
+    private final Predicate<String> content;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final BiConsumer<String, DegreeCounter> reader;
+
+    GraphFormat(String title, String endings, Predicate<String> content, BiConsumer<String, DegreeCounter> reader) {
+        this.title = title;
+        this.endings = endings;
+        this.content = content;
+        this.reader = reader;
+    }
+
+    private static Predicate<String> begins(String mark) {
+        Pattern pattern = Pattern.compile(mark);
+        return text -> pattern.matcher(Lines.head(text)).find();
+    }
+
+    private static Predicate<String> isXml(String root) {
+        return begins("\\A\\s*+<").and(text -> text.contains("<" + root));
+    }
+
+    /** A file of Pajek without a section of edges is a vector of values. */
+    private static boolean isPajek(String text) {
+        return begins("(?im)^[ \\t]*+\\*vertices\\s++[0-9]").test(text)
+                && Pattern.compile("(?im)^[ \\t]*+\\*(edges|arcs|matrix)")
+                        .matcher(text)
+                        .find();
+    }
+
+    private static boolean isDimacs(String text) {
+        return text.lines()
+                .map(String::strip)
+                .dropWhile(line -> line.isEmpty() || line.startsWith("c") || line.startsWith("%"))
+                .limit(1)
+                .anyMatch(line -> line.matches("p\\s++(?!w?cnf)[a-z]++\\s++[0-9]++\\s++[0-9]++"));
+    }
+
+    /** The format that the content of a file shows. */
+    static Optional<GraphFormat> ofContent(String text) {
+        return Arrays.stream(values())
+                .filter(format -> format.content.test(text))
+                .findFirst();
+    }
+
+    /** The format for which the ending of a file name is reserved. */
+    static Optional<GraphFormat> ofEnding(String ending) {
+        return Arrays.stream(values())
+                .filter(format -> !ending.isEmpty() && ending.matches(format.endings))
+                .findFirst();
+    }
+
+    String title() {
+        return title;
+    }
+
+    /** The value of {@code --format}. */
+    public String word() {
+        return Ascii.toLowerCase(name());
+    }
+
+    /**
+     * Reads a text in this format.
+     *
+     * @throws IllegalArgumentException with the place and the cause if it is malformed
+     */
+    public GraphDegrees read(String text) {
+        DegreeCounter graph = new DegreeCounter();
+        reader.accept(text, graph);
+        return graph.degrees(title);
+    }
+}
