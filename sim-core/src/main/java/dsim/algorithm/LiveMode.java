@@ -189,6 +189,11 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.observer.apply(request);
     }
 
+    /** A new model of the other programs of a run; empty if the mode has none. */
+    public Optional<LiveModel> model(C config) {
+        return parts.model.map(factory -> factory.apply(config));
+    }
+
     /** Builds a live mode. Every method is optional. */
     public static final class Builder<C extends Record, M, O extends Record> {
 
@@ -210,6 +215,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
 
         private Optional<BiFunction<O, Path, Storage<M>>> storage = Optional.empty();
         private Optional<BiFunction<C, InputFile, MessageFile<M>>> offlineMessages = Optional.empty();
+        private Optional<Function<C, LiveModel>> model = Optional.empty();
         private Optional<FileReport<O>> offlineReport = Optional.empty();
         private Optional<Function<C, byte[]>> sampleRequest = Optional.empty();
 
@@ -355,6 +361,12 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         /** Adds {@code --offline FILE}: a report is made from a file, without a run. */
         public Builder<C, M, O> offline(FileReport<O> report) {
             offlineReport = Optional.of(report);
+            return this;
+        }
+
+        /** Lets {@code export --format scenario} turn a recording of this mode into a scenario. */
+        public Builder<C, M, O> model(Function<C, LiveModel> perRecording) {
+            model = Optional.of(perRecording);
             return this;
         }
 

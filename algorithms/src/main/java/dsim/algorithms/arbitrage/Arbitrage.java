@@ -86,6 +86,7 @@ public final class Arbitrage implements AlgorithmProvider {
                                 .ipv4Only()
                                 .announcingAddress()
                                 .observer(LiveDetector::new)
+.model(FeedModel::new)
                                 .offline(QuoteFile::read))
                 .build());
     }

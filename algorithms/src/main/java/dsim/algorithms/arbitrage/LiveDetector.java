@@ -94,6 +94,10 @@ final class LiveDetector implements LiveObserver {
 
     @Override
     public Optional<String> failure() {
+        if (quotes.areAllStale()) {
+            return request.config().feed().map(feed -> "every quote of the price feed at " + feed
+                    + " had expired when it arrived; if its clock differs from this machine's, use --clock feed");
+        }
         return hasQuotes
                 ? Optional.empty()
                 : request.config()

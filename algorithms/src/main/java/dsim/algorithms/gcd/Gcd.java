@@ -137,6 +137,8 @@ public final class Gcd implements AlgorithmProvider {
                                 .scenario(LiveBully.Options::scenario)
                                 .byDefault("inform-latecomers", "true")
                                 .announcingAddress()
+                                .alias("gcd", "gcd")
+.model(GroupModel::new)
                                 .observer(request ->
                                         new LiveBully(request.options().gcd())))
                 .build();

@@ -1,5 +1,7 @@
 package dsim.algorithms.gcd;
 
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.LiveObserver;
@@ -38,6 +40,8 @@ final class LiveBully implements LiveObserver {
     private final Address gcd;
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
+    private final Multiset<String> sent = LinkedHashMultiset.create();
+    private final Multiset<String> received = LinkedHashMultiset.create();
     private boolean isDone;
 
     LiveBully(Address gcd) {
@@ -46,7 +50,7 @@ final class LiveBully implements LiveObserver {
     }
 
     record Options(
-            @Param("address of the GCD") Address gcd,
+            @Param(value = "address of the GCD", position = 1) Address gcd,
 
             @Param(value = "number of members to run", byDefault = "1", min = "1", max = "200")
             int nodes,
@@ -133,7 +137,12 @@ final class LiveBully implements LiveObserver {
     @Override
     public void on(TraceEvent event) {
         String node = event.node().host();
-        if (event.subject() instanceof Joined) {
+        String type = GroupMessage.COUNTED.get(event.subject().getClass());
+        if (type != null && event.kind() == TraceEvent.Kind.SEND) {
+            sent.add(type);
+        } else if (type != null && event.kind() == TraceEvent.Kind.DELIVER) {
+            received.add(type);
+        } else if (event.subject() instanceof Joined) {
             failure = Optional.empty();
         } else if (event.subject() instanceof BecameLeader leads) {
             leaders.put(node, leads.self().toString());
@@ -165,6 +174,11 @@ final class LiveBully implements LiveObserver {
         return ImmutableList.of(Table.of("leaders", "Leader at the end", leaders.entrySet())
                 .words("member", "member", Map.Entry::getKey)
                 .words("leader", "leader", Map.Entry::getValue)
+                .build(),
+                Table.of("electionMessages", "Election messages", GroupMessage.COUNTED.values())
+                .words("type", "type", type -> type)
+                .numbers("sent", "sent", sent::count)
+                .numbers("received", "received", received::count)
                 .build());
     }
 }

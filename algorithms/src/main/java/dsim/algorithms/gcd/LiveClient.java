@@ -66,13 +66,13 @@ final class LiveClient implements LiveObserver {
     /** What helps, by the words of the published daemons. */
     private static String hint(Address gcd, String answer) {
         if (answer.equals("Malformed message")) {
-            return "; a GCD of lab 2 does so: use 'live bully --gcd " + gcd + "'";
+            return "; a GCD of lab 2 does so: use 'live bully " + gcd + "'";
         } else if (answer.startsWith("Unexpected message: (")) {
             return "; a GCD of lab 1 does so: use 'live gcd " + gcd + "'";
         } else if (answer.startsWith("Unexpected message") || answer.contains("invalid answer")) {
-            return "; try another --dialect (f22 sends JOIN, f24 BEGIN, f25 HOWDY), or --join-verb WORD";
+            return "; try another --dialect (f22 sends JOIN, f24 BEGIN, f25 HOWDY)";
         } else if (answer.startsWith("Only local")) {
-            return "; run this on its machine, with --gcd 127.0.0.1:" + gcd.port();
+            return "; run this on its machine, with the address 127.0.0.1:" + gcd.port();
         }
         return "";
     }

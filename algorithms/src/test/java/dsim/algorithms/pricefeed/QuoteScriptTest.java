@@ -55,7 +55,7 @@ class QuoteScriptTest {
                 "0,EUR,USD,1,2 | line 2, column 1: a row has the columns time,base,quote,price, not 5",
                 "x,EUR,USD,1 | line 2, column 1: expected a time in seconds",
                 "-1,EUR,USD,1 | line 2, column 1: expected a time in seconds",
-                "1795206476543061,EUR,USD,1 | line 2, column 1: more than 292 years; for microseconds add us",
+                "179520647654306,EUR,USD,1 | line 2, column 1: more than 292 years; for microseconds add us",
                 "0, eur,USD,1 | line 2, column 4: expected a currency of three capital letters such as USD, found 'eur'. Did you mean EUR?",
                 "0,EUR,EURO,1 | line 2, column 7: expected a currency of three capital letters such as USD, found 'EURO'",
                 "0,EUR,EUR,1 | line 2, column 7: a quote needs two different currencies",

@@ -24,7 +24,7 @@ class QuoteTableTest {
                 "Date, USD, JPY, CZK, ~5 March 2031, 1.2, N/A, N/A, ~4 March 2031, 1.1, 150, N/A,"
                         + " | 1930348800,EUR,USD,1.1~1930348800,EUR,JPY,150~1930435200,EUR,USD,1.2",
                 "Date;1 EUR;100 JPY~04.03.2031;25,5;16,5 | 1930348800,EUR,XXX,25.5~1930348800,JPY,XXX,0.165",
-                "Country;Amount;Code;Rate~EMU;1;EUR;25,5~Japan;100;JPY;16,5 | EUR,XXX,25.5~JPY,XXX,0.165",
+                "Country;Amount;Code;Rate~Spain;1;EUR;25,5~Japan;100;JPY;16,5 | EUR,XXX,25.5~JPY,XXX,0.165",
             })
     void readsPublishedForms(String table, String plain) {
         assertEquals(

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.record.ScenarioExport;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Parameters;
 final class ExportCommand implements Callable<Integer> {
 
     private static final String PCAPNG = "pcapng";
+    private static final String SCENARIO = "scenario";
     private static final String OVERLAY = "overlay";
 
     private static final ImmutableMap<String, Function<TextExport, String>> TEXT_FORMATS = ImmutableMap.of(
@@ -76,7 +78,7 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             required = true,
             paramLabel = "FORMAT",
-            description = "shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, or overlay (its links, as GraphML).")
+            description = "shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its links, as GraphML), or scenario (a model of a live run).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
@@ -119,11 +121,13 @@ final class ExportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         boolean isCapture = format.equals(PCAPNG);
         Optional<ResultFile> file = out.map(path -> ResultFile.at(console, path));
-        if (isCapture && file.isEmpty()) {
+        if (format.equals(SCENARIO)) {
+            return scenario(file);
+        } else if (isCapture && file.isEmpty()) {
             throw new UsageException("--format pcapng writes binary data: name a file with --out");
         } else if (!isCapture && !format.equals(OVERLAY) && !TEXT_FORMATS.containsKey(format)) {
             throw new UsageException(
-                    "--format " + format + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay");
+                    "--format " + format + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay, scenario");
         }
         long first = from.map(time -> nanos("--from", time)).orElse(0L);
         long last = to.map(time -> nanos("--to", time)).orElse(Long.MAX_VALUE);
@@ -166,6 +170,14 @@ final class ExportCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private int scenario(Optional<ResultFile> file) throws IOException {
+        if (from.isPresent() || to.isPresent() || !nodes.isEmpty() || !types.isEmpty() || seed.isPresent() || !set.isEmpty()) {
+            throw new UsageException("--format scenario models the whole recording, and takes only --out");
+        }
+        write(file, ScenarioExport.of(console, run));
+        return ExitCode.OK;
+    }
+
     private void write(Optional<ResultFile> file, String content) {
         file.ifPresentOrElse(each -> each.write(content), () -> console.out().print(content));
     }
@@ -199,7 +211,7 @@ final class ExportCommand implements Callable<Integer> {
         RunResult result = execution.result();
         requireNodes(result);
         result.scenario().algorithms().forEach(algorithm -> seen.addAll(algorithm.messageTypes()));
-        types.stream().filter(type -> !seen.contains(type)).findFirst().ifPresent(type -> {
+        types.stream().filter(type -> seen.stream().noneMatch(type::equalsIgnoreCase)).findFirst().ifPresent(type -> {
             throw new UsageException("--types " + type + ": the run has no such type. " + Suggestions.hint(type, seen));
         });
         return result;

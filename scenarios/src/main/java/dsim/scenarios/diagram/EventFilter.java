@@ -21,6 +21,6 @@ public record EventFilter(Range<Long> time, ImmutableSet<String> nodes, Immutabl
     }
 
     boolean selects(Object subject) {
-        return types.isEmpty() || types.contains(MessageTypes.nameOf(subject));
+        return types.isEmpty() || types.stream().anyMatch(MessageTypes.nameOf(subject)::equalsIgnoreCase);
     }
 }

@@ -1,5 +1,11 @@
 package dsim.scenarios.live;
 
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.YamlText;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.scenarios.compile.ParseResult;
@@ -37,6 +43,30 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
                         .putAll(listen)
                         .put(node, at)
                         .buildKeepingLast());
+    }
+
+    /** The entries of a list of the definition, such as {@code expect}, each in one line. */
+    public ImmutableList<String> entries(String key) {
+        return YamlText.read(Source.java(name, definition), new Diagnostics())
+                .flatMap(scenario -> ((Tree.Mapping) scenario).value(key))
+                .stream()
+                .flatMap(list -> ((Tree.Listing) list).items().stream())
+                .map(FlowText::of)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The checks that wait for a fault, which a live run never has. */
+    public ImmutableList<String> checksOfFaults() {
+        String occurs = entries("faults").isEmpty() ? "start|calm" : "start";
+        return entries("expect").stream()
+                .filter(check -> check.matches(".*after: (?!" + occurs + ").*"))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The other checks. */
+    public ImmutableList<String> checksWithoutFaults() {
+        ImmutableList<String> ofFaults = checksOfFaults();
+        return entries("expect").stream().filter(check -> !ofFaults.contains(check)).collect(ImmutableList.toImmutableList());
     }
 
     Address listen(String node) {

@@ -29,6 +29,7 @@ public final class Recorder implements StepSink, Closeable {
     private final String fingerprint;
     private final OutputStream out;
     private final LineHash hash = new LineHash();
+    private ImmutableMap<String, String> options = ImmutableMap.of();
     private long bytes;
     private long steps;
     private boolean hasFailed;
@@ -54,8 +55,13 @@ public final class Recorder implements StepSink, Closeable {
 
     /** Writes the header. */
     void begin(String version, Scenario scenario, LivePlan plan, ImmutableMap<String, Address> addresses) {
-        Recording recording = new Recording(Origin.of(new Build(version, fingerprint), scenario), plan, addresses);
+        Recording recording = new Recording(Origin.of(new Build(version, fingerprint), scenario), plan, addresses, Optional.of(options));
         write(JsonPrinter.line(recording.json()));
+    }
+
+    /** Sets the {@linkplain Recording#options options} for the header, before the run begins. */
+    public void options(ImmutableMap<String, String> ofMode) {
+        options = ofMode;
     }
 
     @Override

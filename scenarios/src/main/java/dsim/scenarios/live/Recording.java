@@ -1,5 +1,8 @@
 package dsim.scenarios.live;
 
+import java.io.IOException;
+import java.io.Reader;
+import java.util.Optional;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
@@ -16,8 +19,9 @@ import java.util.Map;
  * @param origin the recording program
  * @param plan the run
  * @param addresses the addresses of the nodes by their names
+ * @param options those of the live mode that are no parameters of its algorithm, in YAML; empty before release 0.3.0
  */
-public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Address> addresses) {
+public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Address> addresses, Optional<ImmutableMap<String, String>> options) {
 
     private static final String FORMAT = "recording";
 
@@ -30,7 +34,21 @@ public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Addre
                 .put("scenario", plan.name())
                 .put("definition", plan.definition())
                 .put("nodes", Maps.transformValues(addresses, Address::toString))
+                .put("options", options.orElse(ImmutableMap.of()))
                 .buildOrThrow();
+    }
+
+    /** Reads the first line of a recording. */
+    public static Recording read(Reader text, Build reader) throws BrokenRecordException, IOException {
+        return parse(new RecordLines(text).first(), reader);
+    }
+
+    private static Optional<ImmutableMap<String, String>> options(Map<?, ?> header) {
+        return header.get("options") instanceof Map<?, ?> options
+                ? Optional.of(options.entrySet().stream()
+                        .collect(ImmutableMap.toImmutableMap(
+                                option -> String.valueOf(option.getKey()), option -> String.valueOf(option.getValue()))))
+                : Optional.empty();
     }
 
     static Recording parse(Map<?, ?> object, Build reader) throws BrokenRecordException {
@@ -50,6 +68,7 @@ public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Addre
                         JsonReader.text(object, "scenario"),
                         origin.definition(JsonReader.text(object, "definition")),
                         ImmutableMap.of()),
-                addresses.buildOrThrow());
+                addresses.buildOrThrow(),
+ options(object));
     }
 }

@@ -129,11 +129,13 @@ public record Metainfo(
         }
     }
 
-    /** The single tracker comes last if the tiers lack it. */
+    /** The single tracker counts only if there are no tiers (BEP 12). */
     private static ImmutableList<ImmutableList<String>> trackers(Dictionary torrent) throws MalformedMessageException {
         List<Object> listed =
                 new ArrayList<>(torrent.has(ANNOUNCE_LIST) ? torrent.list(ANNOUNCE_LIST) : ImmutableList.of());
-        torrent.find(ANNOUNCE, ByteString.class).ifPresent(listed::add);
+        if (listed.stream().allMatch(List.of()::equals)) {
+            torrent.find(ANNOUNCE, ByteString.class).ifPresent(listed::add);
+        }
         Set<String> known = new HashSet<>();
         ImmutableList.Builder<ImmutableList<String>> tiers = ImmutableList.builder();
         for (Object entry : listed) {

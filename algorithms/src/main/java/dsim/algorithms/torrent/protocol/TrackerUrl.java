@@ -1,5 +1,6 @@
 package dsim.algorithms.torrent.protocol;
 
+import com.google.common.net.HostAndPort;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import dsim.actor.Address;
@@ -32,11 +33,12 @@ public record TrackerUrl(Address address, String target) {
     public static TrackerUrl parse(String text) {
         try {
             URI url = new URI(text.strip());
-            String host = url.getHost();
-            if (Ascii.equalsIgnoreCase("http", String.valueOf(url.getScheme())) && host != null) {
+            String authority = url.getRawAuthority(); // getHost() is null for a name with an underscore
+            if (Ascii.equalsIgnoreCase("http", String.valueOf(url.getScheme())) && authority != null) {
+ HostAndPort host = HostAndPort.fromString(authority.substring(authority.indexOf('@') + 1));
                 String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
                 return new TrackerUrl(
-                        Address.parse(host + ":" + (url.getPort() < 0 ? HTTP_PORT : url.getPort())),
+                        Address.parse(host.withDefaultPort(HTTP_PORT).toString()),
                         url.getRawQuery() == null ? path : path + "?" + url.getRawQuery());
             }
         } catch (URISyntaxException | IllegalArgumentException e) {

@@ -96,7 +96,7 @@ class MetainfoTest {
 
         Metainfo metainfo = Metainfo.parse(ByteString.of(file.getBytes(StandardCharsets.US_ASCII)));
 
-        assertEquals(List.of(List.of("a", "b"), List.of("c")), metainfo.trackers());
+        assertEquals(List.of(List.of("a", "b")), metainfo.trackers());
         assertEquals("[n/x]", metainfo.files().toString());
         assertEquals(List.of("symbolic links"), metainfo.ignored());
     }

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.console;
 
+import dsim.scenarios.model.Group;
+import java.util.Map;
 import dsim.scenarios.diagram.Narrator;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -36,6 +38,7 @@ public final class Narration implements TraceSink {
 
     private final Narrator narrator;
     private final Output output;
+    private ImmutableMap<String, Address> real = ImmutableMap.of();
     private Runnable before = () -> {};
 
     /** Prints the sentences in lines that fit a terminal. */
@@ -48,6 +51,20 @@ public final class Narration implements TraceSink {
         this.output = output;
     }
 
+    /** Makes sentences say where the nodes of a live run really listen, in place of {@code at p1:1}. */
+    public Narration listening(Map<String, Address> addresses) {
+        real = ImmutableMap.copyOf(addresses);
+        return this;
+    }
+
+    private String withRealAddresses(String sentence) {
+        String text = sentence;
+        for (Map.Entry<String, Address> node : real.entrySet()) {
+            text = text.replace(" at " + Group.address(node.getKey()), " at " + node.getValue());
+        }
+        return text;
+    }
+
     /** Sets an action to run before each sentence, such as clearing a status line. */
     public Narration before(Runnable action) {
         before = action;
@@ -58,7 +75,7 @@ public final class Narration implements TraceSink {
     public void on(TraceEvent event) {
         narrator.sentence(event).ifPresent(sentence -> {
             before.run();
-            output.print(event.timeNanos(), sentence, narrator.details(event));
+            output.print(event.timeNanos(), withRealAddresses(sentence), narrator.details(event));
         });
     }
 

@@ -1,5 +1,9 @@
 package dsim.scenarios.cli.live;
 
+import dsim.scenarios.yaml.FlowText;
+import java.util.Objects;
+import java.util.Comparator;
+import dsim.document.Command;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
@@ -191,7 +195,21 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             session.trace();
         }
         options.withWords("dialect").ifPresent(session::dialects);
+        session.modeOptions(options.furtherAsText(given));
+        session.partner(() -> options.endpoints(given).stream().findFirst().flatMap(this::server));
         return session.observer(observer).run(listening(plan, reading, config, given), live.atMost());
+    }
+
+    /** The command that serves at an endpoint: that of the same word, or else the first with the same messages. */
+    private Optional<Command> server(Address endpoint) {
+        return console.algorithms().names().stream()
+                .map(name -> console.algorithms().algorithm(name).orElseThrow())
+                .filter(other -> other.messageTypes().equals(algorithm.messageTypes()))
+                .flatMap(other -> other.liveModes().stream())
+                .filter(other -> other.command() == LiveMode.Command.SERVE)
+                .map(LiveMode::word)
+                .min(Comparator.comparing(word -> !word.equals(mode.word())))
+                .map(word -> console.call().with("serve", word, PORT, Integer.toString(endpoint.port())));
     }
 
     private void resolveNames(ModeScenario scenario, long seed) {

@@ -55,10 +55,20 @@ public final class LiveRunCommand implements Callable<Integer> {
         ParseResult reading = source.valid(source.readLive(nameOrFile, overrides));
         Scenario scenario = reading.orThrow();
         Optional<Duration> atMost = options.atMost().or(() -> scenario.stop().at());
+        LivePlan plan = LivePlan.of(reading);
+        ImmutableList<String> unchecked = plan.checksOfFaults();
+        if (!unchecked.isEmpty()) {
+            ImmutableList<String> values = ImmutableList.<String>builder()
+                    .addAll(set)
+                    .add("expect=" + plan.checksWithoutFaults())
+                    .build();
+            plan = LivePlan.of(source.valid(
+                    source.readLive(nameOrFile, new Overrides(values, options.givenSeed(), console.environment()))));
+        }
         return new LiveSession(console, options, files)
                 .overrides(Given.overrides(console, set, options.givenSeed(), Optional.empty()))
                 .note(ignored(scenario))
-                .run(LivePlan.of(reading), atMost);
+                .unchecked(unchecked).run(plan, atMost);
     }
 
     /** The parts of a scenario that have no effect on a real network. */

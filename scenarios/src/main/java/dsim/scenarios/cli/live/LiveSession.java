@@ -1,5 +1,8 @@
 package dsim.scenarios.cli.live;
 
+import com.google.common.collect.ImmutableMap;
+import dsim.document.Command;
+import java.util.function.Supplier;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
@@ -51,6 +54,9 @@ final class LiveSession {
     private ImmutableList<Fact> overrides = ImmutableList.of();
     private Optional<String> note = Optional.empty();
     private Optional<String> dialects = Optional.empty();
+    private Supplier<Optional<Command>> partner = Optional::empty;
+    private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
+    private ImmutableList<String> unchecked = ImmutableList.of();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
     private Optional<String> retry = Optional.empty();
@@ -84,6 +90,24 @@ final class LiveSession {
         return this;
     }
 
+    /** Sets the command that is suggested if the run ends without a result. */
+    LiveSession partner(Supplier<Optional<Command>> serve) {
+        partner = serve;
+        return this;
+    }
+
+    /** Sets the options of the live mode, which a replay needs for the same report. */
+    LiveSession modeOptions(ImmutableMap<String, String> values) {
+        modeOptions = values;
+        return this;
+    }
+
+    /** Sets the checks of the scenario that were left out. */
+    LiveSession unchecked(ImmutableList<String> checks) {
+        unchecked = checks;
+        return this;
+    }
+
     /** Replaces the storage of a node. */
     LiveSession storage(String node, Storage<?> storage) {
         setup = setup.andThen(run -> run.store(node, storage));
@@ -109,6 +133,7 @@ final class LiveSession {
     int run(LivePlan plan, Optional<Duration> atMost) {
         files.check(console);
         Optional<Recorder> recorder = options.recorder(console);
+        recorder.ifPresent(file -> file.options(modeOptions));
         Optional<LogFile> log = options.logFile(console);
         try (Interruption interruption = new Interruption(console);
                 Percent progress = new Percent(console, "percent", 100);
@@ -131,16 +156,14 @@ final class LiveSession {
             Optional<SpaceTimeRecorder> diagram =
                     files.hasPage() ? Optional.of(SpaceTimeRecorder.live()) : Optional.empty();
             diagram.ifPresent(run::listener);
-            log.ifPresent(file -> run.listener(new Narration(run.scenario(), file)));
+            log.ifPresent(file -> run.listener(new Narration(run.scenario(), file).listening(run.addresses())));
             long begun = console.clock().read();
             LiveResult result = run.carryOut(atMost);
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
-            Optional<String> failure = interruption.isWanted()
-                    ? Optional.empty()
-                    : observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
-            retry = failure.flatMap(what -> observer.retryWith());
+            Optional<String> failure = observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
+            retry = failure.filter(what -> !interruption.isWanted()).flatMap(what -> observer.retryWith());
             if (retry.isPresent()) {
                 return ExitCode.UNREACHABLE;
             }
@@ -149,7 +172,7 @@ final class LiveSession {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());
             }
-            return interruption.isWanted() ? ExitCode.INTERRUPTED : exitCode;
+            return interruption.isWanted() && failure.isEmpty() ? ExitCode.INTERRUPTED : exitCode;
         } catch (EndpointException e) {
             console.report(String.valueOf(e.getMessage()));
             return ExitCode.UNREACHABLE;
@@ -194,7 +217,7 @@ final class LiveSession {
         text.paragraph("note", note.or(observer::note).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
-        Narration narration = new Narration(run.scenario(), console).before(progress::clear);
+        Narration narration = new Narration(run.scenario(), console).listening(listening).before(progress::clear);
         run.listener(event -> {
             narration.on(event);
             console.out().flush();
@@ -216,7 +239,12 @@ final class LiveSession {
 
     private Document runReport(
             LiveResult result, long wallMillis, Optional<SpaceTimeRecorder> diagram, Optional<String> failure) {
-        return new RunReport(result.run())
+        RunReport report = new RunReport(result.run());
+        failure.flatMap(any -> partner.get()).ifPresent(report::next);
+        if (!unchecked.isEmpty()) {
+            report.fact(new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": a live run has no faults"));
+        }
+        return report
                 .in(RunReport.World.LIVE)
                 .unreachable(failure)
                 .overrides(overrides)

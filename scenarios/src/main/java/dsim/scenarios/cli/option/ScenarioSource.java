@@ -1,5 +1,8 @@
 package dsim.scenarios.cli.option;
 
+import dsim.scenarios.live.Recording;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
@@ -88,6 +91,10 @@ public final class ScenarioSource {
             throw new UsageException("'" + nameOrFile + "' is a directory: expected a scenario file");
         } else if (!Files.isRegularFile(file)) {
             throw new UsageException(missing(nameOrFile, file));
+        } else if (isRecording(file)) {
+            throw new UsageException(
+                    "'" + nameOrFile + "' is the recording of a live run, not a scenario. This makes a scenario of it:",
+                    ImmutableList.of(console.call().with("export", nameOrFile, "--format", "scenario", "--out", "model.yaml").toString()));
         }
         return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
     }
@@ -123,6 +130,14 @@ public final class ScenarioSource {
                     .collect(ImmutableList.toImmutableList());
         } catch (IOException e) {
             return ImmutableList.of();
+        }
+    }
+
+    private static boolean isRecording(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(Recording.BEGINNING.length()), StandardCharsets.UTF_8).equals(Recording.BEGINNING);
+        } catch (IOException e) {
+            return false; // reading the scenario reports it
         }
     }
 }

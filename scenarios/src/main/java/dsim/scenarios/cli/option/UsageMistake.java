@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.option;
 
+import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.cli.console.Console;
@@ -21,7 +22,7 @@ public final class UsageMistake implements IParameterExceptionHandler {
     private static final Pattern UNKNOWN = Pattern.compile("Unknown subcommand '(.*)'\\.");
 
     /** The commands whose subcommands are declared by algorithms. */
-    private static final ImmutableSet<String> ALGORITHMS = ImmutableSet.of("live", "serve", "measure");
+    private static final ImmutableSet<String> ALGORITHMS = ImmutableSet.of("measure");
 
     private final Console console;
 
@@ -41,15 +42,17 @@ public final class UsageMistake implements IParameterExceptionHandler {
     }
 
     /** The error message. That of the command {@code help} has its own format. */
-    private static String sentence(CommandLine command, String message) {
+    private String sentence(CommandLine command, String message) {
         Matcher unknown = UNKNOWN.matcher(message);
         return unknown.matches() ? unmatched(command, unknown.group(1)) : message;
     }
 
-    private static String unmatched(CommandLine command, String word) {
+    private String unmatched(CommandLine command, String word) {
         if (word.startsWith("-")) {
             String name = word.replaceFirst("=.*", "");
             return "unknown option '" + name + "'" + meant(name, options(command));
+        } else if (command.getCommandName().matches("live|serve")) {
+            return "unknown command '" + word + "'" + ofOtherSide(command, word).orElseGet(() -> meant(word, command.getSubcommands().keySet()));
         } else if (ALGORITHMS.contains(command.getCommandName())) {
             return "unknown command '" + word + "'. "
                     + AlgorithmRegistry.hint(word, command.getSubcommands().keySet());
@@ -62,6 +65,7 @@ public final class UsageMistake implements IParameterExceptionHandler {
 
     private static ImmutableList<String> options(CommandLine command) {
         return command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .collect(ImmutableList.toImmutableList());
     }
@@ -71,5 +75,15 @@ public final class UsageMistake implements IParameterExceptionHandler {
         return Suggestions.to(word, known)
                 .map(nearest -> ". Did you mean '" + nearest + "'?")
                 .orElseGet(() -> known.stream().collect(Collectors.joining(", ", ". Available: ", "")));
+    }
+
+    /** The advice for a server that was asked of {@code live}, or a client that was asked of {@code serve}. */
+    private Optional<String> ofOtherSide(CommandLine command, String word) {
+        String other = command.getCommandName().equals("live") ? "serve" : "live";
+        return console.algorithms().names().stream()
+                .flatMap(name -> console.algorithms().algorithm(name).orElseThrow().liveModes().stream())
+                .filter(mode -> mode.word().equals(word))
+                .findFirst()
+                .map(mode -> ". Did you mean '" + other + " " + word + "'?");
     }
 }

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.record;
 
+import dsim.scenarios.cli.console.Percent;
+import dsim.algorithm.LiveObserver;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
@@ -55,6 +57,22 @@ public final class RecordingReplay {
         }
     }
 
+    static Recording header(Console console, Path file) throws BrokenRecordException, IOException {
+        try (Reader text = new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
+            return Recording.read(text, CodeFingerprint.of(console.algorithms()));
+        }
+    }
+
+    /** Adds what the live command showed: its failure, its own report, or its sections. */
+    private void addResult(RunReport report, LiveObserver observer, Interruption interruption) {
+        try (Percent percent = new Percent(console, "percent", 100)) {
+            Optional<Document> own =
+                    observer.failure().isPresent() ? Optional.empty() : observer.report(percent.listener(interruption));
+            report.unreachable(observer.failure()).sections(own.map(Document::sections).orElseGet(observer::sections));
+            own.ifPresent(live -> report.fact(Facts.fact("result", live.title() + ": " + live.summary())));
+        }
+    }
+
     /** The recorded run, if the replay differs from it. */
     static Optional<Divergence> divergence(LiveReplayRun replay) {
         return replay.isIdentical()
@@ -72,7 +90,10 @@ public final class RecordingReplay {
             long begun = console.clock().read();
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram : event -> {};
-            LiveReplayRun replay = run(console, file, drawn, interruption);
+            LiveObserver observer = RecordedMode.of(console, header(console, file))
+                    .flatMap(mode -> mode.observer(console))
+                    .orElse(event -> {});
+            LiveReplayRun replay = run(console, file, drawn, observer, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             Optional<Divergence> divergence = divergence(replay);
             if (divergence.isPresent()) {
@@ -84,6 +105,7 @@ public final class RecordingReplay {
             RunReport report = new RunReport(replay.result().run())
                     .in(RunReport.World.LIVE_REPLAY)
                     .wallMillis(wallMillis);
+            addResult(report, observer, interruption);
             replay.brokenOff().ifPresent(where -> report.fact(Facts.fact("note", where)));
             report.fact(Facts.fact(
                     "replay",

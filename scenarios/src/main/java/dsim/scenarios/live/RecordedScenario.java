@@ -1,0 +1,141 @@
+package dsim.scenarios.live;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.LiveModel;
+import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.YamlText;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes a scenario that is a model of a recorded live run. It has to see all events of the recording first. */
+public final class RecordedScenario implements TraceSink {
+
+    /** The simulated nodes notice a crash at another time than the live ones did, so the model runs longer. */
+    private static final Duration TAIL = Duration.ofSeconds(25);
+
+    private final Recording recording;
+    private final Tree.Mapping definition;
+    private final Optional<LiveModel> model;
+
+    /** When a node last sent to a peer, by both. */
+    private final Map<List<Address>, Long> sentAt = new HashMap<>();
+
+    private final List<Long> latencies = new ArrayList<>();
+
+    /**
+     * Creates the scenario of a recording.
+     *
+     * @param model describes the other programs; empty for {@code live run}, which has none
+     */
+    public RecordedScenario(Recording recording, Optional<LiveModel> model) {
+        this.recording = recording;
+        this.model = model;
+        definition = (Tree.Mapping) parse(recording.plan().definition());
+    }
+
+    private static Tree parse(String yaml) {
+        return YamlText.read(Source.java("recording", yaml), new Diagnostics()).orElseThrow();
+    }
+
+    /** A message between two recorded nodes gives a latency, and an answer of another program a round trip. */
+    @Override
+    public void on(TraceEvent event) {
+        model.ifPresent(others -> others.on(event));
+        if (event.kind() == TraceEvent.Kind.SEND) {
+            sentAt.put(List.of(event.node(), event.peer()), event.timeNanos());
+        } else if (event.kind() == TraceEvent.Kind.DELIVER) {
+            boolean isRecorded = recording.addresses().containsKey(event.peer().host());
+            Long sent = sentAt.remove(isRecorded ? List.of(event.peer(), event.node()) : List.of(event.node(), event.peer()));
+            if (sent != null) {
+                latencies.add((event.timeNanos() - sent) / (isRecorded ? 1 : 2));
+            }
+        }
+    }
+
+    /**
+     * The text of the scenario.
+     *
+     * @param lasted the duration of the live run
+     * @throws IllegalArgumentException with the reason if the recording has too little for a scenario
+     */
+    public String text(Duration lasted) {
+        LiveModel.Parts parts = model.map(LiveModel::parts).orElseGet(this::ofLiveRun);
+        Duration stop = lasted.plus(parts.lead()).plus(parts.faults().isEmpty() ? Duration.ofMillis(1) : TAIL);
+        List<String> lines = new ArrayList<>();
+        lines.add("# A model of a recorded live run, not its replay. What could not be carried over:");
+        lines.add("# - Lost messages, the speed of the machines and the exact order of events.");
+        parts.omitted().forEach(sentence -> lines.add("# - " + sentence));
+        lines.add("format: 1");
+        lines.add("seed: " + FlowText.of(definition.value("seed").orElseThrow()));
+        lines.add("stop: {at: " + stop.toMillis() + "ms}");
+        lines.add(network());
+        lines.add("nodes:");
+        ((Tree.Mapping) definition.value("nodes").orElseThrow())
+                .entries()
+                .forEach((name, group) -> lines.addAll(group(name, (Tree.Mapping) group.value(), parts)));
+        parts.nodes().forEach(node -> lines.add("  " + node.replace("\n", "\n  ")));
+        lines.addAll(list("faults", parts.faults()));
+        lines.addAll(list("expect", parts.expect()));
+        lines.addAll(list("measure", recording.plan().entries("measure")));
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** A live run has no faults, so checks that wait for one are left out. */
+    private LiveModel.Parts ofLiveRun() {
+        return new LiveModel.Parts(
+                Duration.ZERO,
+                ImmutableMap.of(),
+                ImmutableList.of(),
+                ImmutableList.of(),
+                recording.plan().checksWithoutFaults(),
+                ImmutableList.of("The faults, clocks and workload of the first scenario, which a live run ignores."));
+    }
+
+    private String network() {
+        if (latencies.isEmpty()) {
+            return "network: {preset: lan}   # the recording has no round trip";
+        }
+        Collections.sort(latencies);
+        return "network: {latency: " + quartile(1) + ".." + quartile(3) + "}   # the middle half of " + latencies.size()
+                + " measured delays, one way";
+    }
+
+    private String quartile(int number) {
+        return Math.max(1, latencies.get((latencies.size() - 1) * number / 4) / 1000) + "us";
+    }
+
+    /** A recorded group. Further nodes may refer to its parameters as {@code *params}. */
+    private List<String> group(String name, Tree.Mapping group, LiveModel.Parts parts) {
+        ImmutableList.of("clock", "up", "down").forEach(group::remove);
+        if (!parts.lead().isZero()) {
+            group.put("start", group.place(), parse("{at: " + parts.lead().toMillis() + "ms}"));
+        }
+        parts.keys().forEach((path, value) -> {
+            List<String> keys = Splitter.on('.').splitToList(path);
+            Tree.Mapping parent =
+                    keys.size() == 1 ? group : (Tree.Mapping) group.value(keys.get(0)).orElseThrow();
+            parent.put(keys.get(keys.size() - 1), group.place(), parse(value));
+        });
+        List<String> lines = new ArrayList<>(List.of("  " + name + ":"));
+        group.entries().forEach((key, entry) -> lines.add("    " + key + ": "
+                + (key.equals("params") && model.isPresent() ? "&params " : "") + FlowText.of(entry.value())));
+        return lines;
+    }
+
+    private static List<String> list(String key, List<String> items) {
+        return items.isEmpty() ? List.of() : List.of(key + ":\n  - " + String.join("\n  - ", items));
+    }
+}

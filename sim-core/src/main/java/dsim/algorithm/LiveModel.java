@@ -1,0 +1,36 @@
+package dsim.algorithm;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.trace.TraceSink;
+import java.time.Duration;
+
+/**
+ * Describes the other programs of a recorded live run as nodes of a scenario, for {@code export --format scenario}. It sees the events
+ * of the recording as a {@link LiveObserver} does.
+ */
+public interface LiveModel extends TraceSink {
+
+    /**
+     * Parts of a scenario, in YAML.
+     *
+     * @param lead how long the other nodes run before the recorded ones start
+     * @param keys replace keys of the recorded group, such as {@code identity} or {@code params.feed}
+     * @param nodes the further entries of {@code nodes}
+     * @param omitted sentences on what could not be carried over
+     */
+    record Parts(
+            Duration lead,
+            ImmutableMap<String, String> keys,
+            ImmutableList<String> nodes,
+            ImmutableList<String> faults,
+            ImmutableList<String> expect,
+            ImmutableList<String> omitted) {}
+
+    /**
+     * The parts, after the last event.
+     *
+     * @throws IllegalArgumentException with the reason if the recording has too little for a scenario
+     */
+    Parts parts();
+}
