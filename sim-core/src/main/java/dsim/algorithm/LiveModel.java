@@ -27,6 +27,11 @@ public interface LiveModel extends TraceSink {
             ImmutableList<String> expect,
             ImmutableList<String> omitted) {}
 
+    /** How often the network is crossed from a request to its answer: 2, or 4 if each request opens a TCP connection. */
+    default int crossingsPerAnswer() {
+        return 2;
+    }
+
     /**
      * The parts, after the last event.
      *

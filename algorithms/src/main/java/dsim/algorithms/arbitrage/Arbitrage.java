@@ -1,9 +1,5 @@
 package dsim.algorithms.arbitrage;
 
-import java.util.OptionalDouble;
-import java.util.function.Function;
-import dsim.document.Numbers;
-import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.RATIO;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
@@ -14,6 +10,10 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithms.pricefeed.FeedMessage;
 import dsim.algorithms.pricefeed.FeedWire;
+import dsim.check.Measurement;
+import dsim.document.Numbers;
+import java.util.OptionalDouble;
+import java.util.function.Function;
 
 /** {@code run: arbitrage}. */
 @AlgorithmProvider.Names("arbitrage")
@@ -80,13 +80,13 @@ public final class Arbitrage implements AlgorithmProvider {
                         "arbitrage",
                         "finds arbitrage in the quotes of a price feed or a file",
                         mode -> mode.scenario(none -> """
-                                nodes: {detector: {run: arbitrage}}
-                                expect: [{always: loops-pay}]
-                                """)
+                            nodes: {detector: {run: arbitrage}}
+                            expect: [{always: loops-pay}]
+                            """)
                                 .ipv4Only()
                                 .announcingAddress()
                                 .observer(LiveDetector::new)
-.model(FeedModel::new)
+                                .model(FeedModel::new)
                                 .offline(QuoteFile::read))
                 .build());
     }
@@ -95,9 +95,12 @@ public final class Arbitrage implements AlgorithmProvider {
         long found = (long) metric.apply("arbitrage.opportunities").value().orElse(0);
         OptionalDouble recall = metric.apply("arbitrage.recall").value();
         return "The detector finds " + (found == 0 ? "no profitable cycle" : Numbers.counted(found, "profitable cycle"))
-                + " in " + Numbers.counted((long) metric.apply("arbitrage.quotes").value().orElse(0), "valid quote")
+                + " in "
+                + Numbers.counted(
+                        (long) metric.apply("arbitrage.quotes").value().orElse(0), "valid quote")
                 + (recall.isPresent()
-                        ? ", among them " + Numbers.fixed(100 * recall.getAsDouble(), 0) + "\u00a0% of the planted ones."
+                        ? ", among them " + Numbers.fixed(100 * recall.getAsDouble(), 0)
+                                + "\u00a0% of the planted ones."
                         : ".");
     }
 }

@@ -47,15 +47,18 @@ final class FeedModel implements LiveModel {
                 .map(quote -> "\n      " + (quote.micros() - first) + "us," + quote.base() + "," + quote.in() + ","
                         + quote.price())
                 .collect(Collectors.joining());
-        String layout = config.layout().orElse(Layout.OLD).name().toLowerCase(Locale.ROOT); // the old one keeps all digits
+        String layout =
+                config.layout().orElse(Layout.OLD).name().toLowerCase(Locale.ROOT); // the old one keeps all digits
         return new Parts(
                 Duration.ZERO,
                 ImmutableMap.of("params.feed", "feed"),
-                ImmutableList.of("feed:\n  run: pricefeed\n  params:\n    layout: " + layout + "\n    script: |" + script),
+                ImmutableList.of(
+                        "feed:\n  run: pricefeed\n  params:\n    layout: " + layout + "\n    script: |" + script),
                 ImmutableList.of(),
                 ImmutableList.of("{always: loops-pay}"),
                 ImmutableList.of(
                         "The feed's clock is exact here, and its silences are gaps in its script.",
-                        "Quotes that had expired when they arrived are left out: " + (rows.size() - fresh.size()) + "."));
+                        "Quotes that had expired when they arrived are left out: " + (rows.size() - fresh.size())
+                                + "."));
     }
 }

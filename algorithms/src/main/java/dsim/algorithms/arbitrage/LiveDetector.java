@@ -95,8 +95,11 @@ final class LiveDetector implements LiveObserver {
     @Override
     public Optional<String> failure() {
         if (quotes.areAllStale()) {
-            return request.config().feed().map(feed -> "every quote of the price feed at " + feed
-                    + " had expired when it arrived; if its clock differs from this machine's, use --clock feed");
+            return request.config()
+                    .feed()
+                    .map(feed -> "every quote of the price feed at " + feed
+                            + " had expired when it arrived; if its clock differs from this machine's, use"
+                            + " --clock feed");
         }
         return hasQuotes
                 ? Optional.empty()
@@ -166,8 +169,8 @@ final class LiveDetector implements LiveObserver {
                 ? new Facts.Fact(
                         "warning",
                         "warning",
-                        "every quote had expired when it arrived, so nothing was searched. If the clocks of the feed and"
-                                + " of this machine differ, use --clock feed")
+                        "every quote had expired when it arrived, so nothing was searched. If the clocks of the feed"
+                                + " and of this machine differ, use --clock feed")
                 : new Facts.Fact("warning", "", Value.NONE);
     }
 

@@ -115,8 +115,8 @@ public final class Gcd implements AlgorithmProvider {
                         group -> GcdBully.factory(identities(group), group.config()))
                 .summary("leader election by Bully among members of a GCD's group (lab 2 of CPSC 5520)")
                 .revision(2, "a leader that has missed a probe is followed when it wins again")
-                .assumes(
-                        "answers arrive within answer-within, and all members have the same order; otherwise two may lead")
+                .assumes("answers arrive within answer-within, and all members have the same order; otherwise two may"
+                        + " lead")
                 .assumes("the GCD does not restart while members join: it forgets the earlier ones")
                 .example("nodes: {gcd: {run: gcd}, p: {run: gcd-bully, count: 7}}")
                 .with(ElectionDescription.of(GcdBullyConfig::handoverWithin, GroupMessage.COUNTED, GroupMessage.OTHERS))
@@ -138,7 +138,7 @@ public final class Gcd implements AlgorithmProvider {
                                 .byDefault("inform-latecomers", "true")
                                 .announcingAddress()
                                 .alias("gcd", "gcd")
-.model(GroupModel::new)
+                                .model(GroupModel::new)
                                 .observer(request ->
                                         new LiveBully(request.options().gcd())))
                 .build();

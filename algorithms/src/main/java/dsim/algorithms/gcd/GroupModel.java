@@ -113,9 +113,15 @@ final class GroupModel implements LiveModel {
 
     private void onSilent(Member member, long since) {
         if (!member.isDown) {
-            faults.add("{at: " + Math.max(since, Math.max(member.lastHeard, member.start + 1)) + "ms, crash: " + member.name + "}");
+            faults.add("{at: " + Math.max(since, Math.max(member.lastHeard, member.start + 1)) + "ms, crash: "
+                    + member.name + "}");
         }
         member.isDown = true;
+    }
+
+    @Override
+    public int crossingsPerAnswer() {
+        return 4;
     }
 
     @Override
@@ -124,9 +130,10 @@ final class GroupModel implements LiveModel {
             throw new IllegalArgumentException("no member has received the list of the GCD");
         }
         ImmutableList.Builder<String> nodes = ImmutableList.builder();
-        nodes.add("gcd: {run: gcd, params: {dialect: " + config.format().dialect().name().toLowerCase(Locale.ROOT) + "}}");
-        others.forEach((id, member) -> nodes.add(member.name + ": {run: gcd-bully, params: *params, identity: " + yaml(id)
-                + ", start: {at: " + member.start + "ms}}"));
+        nodes.add("gcd: {run: gcd, params: {dialect: "
+                + config.format().dialect().name().toLowerCase(Locale.ROOT) + "}}");
+        others.forEach((id, member) -> nodes.add(member.name + ": {run: gcd-bully, params: *params, identity: "
+                + yaml(id) + ", start: {at: " + member.start + "ms}}"));
         return new Parts(
                 Duration.ofMillis(LEAD),
                 ImmutableMap.of(
@@ -136,7 +143,8 @@ final class GroupModel implements LiveModel {
                         own.values().stream().map(GroupModel::yaml).collect(Collectors.joining(", ", "[", "]"))),
                 nodes.build(),
                 ImmutableList.copyOf(faults),
-                ImmutableList.of("{always: at-most-one-leader}", "{eventually: leader-agreed, within: 20s, after: calm}"),
+                ImmutableList.of(
+                        "{always: at-most-one-leader}", "{eventually: leader-agreed, within: 20s, after: calm}"),
                 ImmutableList.of(
                         "The other members run dsim's algorithm with the recorded parameters, not their own code.",
                         "A member that fell silent crashes here; it may have been slow or cut off.",

@@ -1,8 +1,8 @@
 package dsim.algorithms.gcd;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Param;
@@ -50,7 +50,8 @@ final class LiveBully implements LiveObserver {
     }
 
     record Options(
-            @Param(value = "address of the GCD", position = 1) Address gcd,
+            @Param(value = "address of the GCD", position = 1)
+            Address gcd,
 
             @Param(value = "number of members to run", byDefault = "1", min = "1", max = "200")
             int nodes,
@@ -171,14 +172,15 @@ final class LiveBully implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(Table.of("leaders", "Leader at the end", leaders.entrySet())
-                .words("member", "member", Map.Entry::getKey)
-                .words("leader", "leader", Map.Entry::getValue)
-                .build(),
+        return ImmutableList.of(
+                Table.of("leaders", "Leader at the end", leaders.entrySet())
+                        .words("member", "member", Map.Entry::getKey)
+                        .words("leader", "leader", Map.Entry::getValue)
+                        .build(),
                 Table.of("electionMessages", "Election messages", GroupMessage.COUNTED.values())
-                .words("type", "type", type -> type)
-                .numbers("sent", "sent", sent::count)
-                .numbers("received", "received", received::count)
-                .build());
+                        .words("type", "type", type -> type)
+                        .numbers("sent", "sent", sent::count)
+                        .numbers("received", "received", received::count)
+                        .build());
     }
 }

@@ -1,7 +1,5 @@
 package dsim.algorithms.pricefeed;
 
-import java.util.stream.Stream;
-import com.google.common.collect.Iterables;
 import dsim.document.Numbers;
 import dsim.reports.table.Cells;
 import dsim.reports.table.TableKind;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads a table with a column for each currency or pair. If each row begins with a currency too, as in a matrix of cross rates, a

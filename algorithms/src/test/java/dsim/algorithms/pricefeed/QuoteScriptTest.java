@@ -18,15 +18,15 @@ class QuoteScriptTest {
     @Test
     void readsRowsWithTimes() {
         String text = """
-                time,base,quote,price
-                # all in all five quotes
-                0, EUR , USD, 1.10   # the first
-                1.5,EUR,USD,1e-3
+            time,base,quote,price
+            # all in all five quotes
+            0, EUR , USD, 1.10   # the first
+            1.5,EUR,USD,1e-3
 
-                250ms,EUR,USD,.5
-                2000001us,EUR,USD,2.
-                1min,EUR,USD,3
-                """;
+            250ms,EUR,USD,.5
+            2000001us,EUR,USD,2.
+            1min,EUR,USD,3
+            """;
 
         assertEquals(
                 List.of(
@@ -56,8 +56,10 @@ class QuoteScriptTest {
                 "x,EUR,USD,1 | line 2, column 1: expected a time in seconds",
                 "-1,EUR,USD,1 | line 2, column 1: expected a time in seconds",
                 "179520647654306,EUR,USD,1 | line 2, column 1: more than 292 years; for microseconds add us",
-                "0, eur,USD,1 | line 2, column 4: expected a currency of three capital letters such as USD, found 'eur'. Did you mean EUR?",
-                "0,EUR,EURO,1 | line 2, column 7: expected a currency of three capital letters such as USD, found 'EURO'",
+                "0, eur,USD,1 | line 2, column 4: expected a currency of three capital letters such as USD, found"
+                        + " 'eur'. Did you mean EUR?",
+                "0,EUR,EURO,1 | line 2, column 7: expected a currency of three capital letters such as USD, found"
+                        + " 'EURO'",
                 "0,EUR,EUR,1 | line 2, column 7: a quote needs two different currencies",
                 "0,EUR,USD,0 | line 2, column 11: expected a positive price such as 1.25, found '0'",
                 "0,EUR,USD,-1 | line 2, column 11: expected a positive price such as 1.25, found '-1'",

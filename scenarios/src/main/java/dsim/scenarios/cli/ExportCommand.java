@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.record.ScenarioExport;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -17,6 +16,7 @@ import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.ScenarioExport;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.EventFilter;
 import dsim.scenarios.diagram.GraphMl;
@@ -78,7 +78,8 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             required = true,
             paramLabel = "FORMAT",
-            description = "shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its links, as GraphML), or scenario (a model of a live run).")
+            description = "shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its links, as GraphML), or"
+                    + " scenario (a model of a live run).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
@@ -126,8 +127,8 @@ final class ExportCommand implements Callable<Integer> {
         } else if (isCapture && file.isEmpty()) {
             throw new UsageException("--format pcapng writes binary data: name a file with --out");
         } else if (!isCapture && !format.equals(OVERLAY) && !TEXT_FORMATS.containsKey(format)) {
-            throw new UsageException(
-                    "--format " + format + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay, scenario");
+            throw new UsageException("--format " + format
+                    + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay, scenario");
         }
         long first = from.map(time -> nanos("--from", time)).orElse(0L);
         long last = to.map(time -> nanos("--to", time)).orElse(Long.MAX_VALUE);
@@ -171,7 +172,12 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private int scenario(Optional<ResultFile> file) throws IOException {
-        if (from.isPresent() || to.isPresent() || !nodes.isEmpty() || !types.isEmpty() || seed.isPresent() || !set.isEmpty()) {
+        if (from.isPresent()
+                || to.isPresent()
+                || !nodes.isEmpty()
+                || !types.isEmpty()
+                || seed.isPresent()
+                || !set.isEmpty()) {
             throw new UsageException("--format scenario models the whole recording, and takes only --out");
         }
         write(file, ScenarioExport.of(console, run));
@@ -211,9 +217,13 @@ final class ExportCommand implements Callable<Integer> {
         RunResult result = execution.result();
         requireNodes(result);
         result.scenario().algorithms().forEach(algorithm -> seen.addAll(algorithm.messageTypes()));
-        types.stream().filter(type -> seen.stream().noneMatch(type::equalsIgnoreCase)).findFirst().ifPresent(type -> {
-            throw new UsageException("--types " + type + ": the run has no such type. " + Suggestions.hint(type, seen));
-        });
+        types.stream()
+                .filter(type -> seen.stream().noneMatch(type::equalsIgnoreCase))
+                .findFirst()
+                .ifPresent(type -> {
+                    throw new UsageException(
+                            "--types " + type + ": the run has no such type. " + Suggestions.hint(type, seen));
+                });
         return result;
     }
 

@@ -94,8 +94,7 @@ final class Importers {
             importer.importInput(new StringReader(flat));
         } catch (ImportException e) {
             if (Throwables.getRootCause(e) instanceof SAXParseException cause) {
-                int line =
-                        cause.getLineNumber() + LINE_FEED.countIn(text.substring(0, Math.max(0, text.indexOf('<'))));
+                int line = cause.getLineNumber() + LINE_FEED.countIn(text.substring(0, Math.max(0, text.indexOf('<'))));
                 String reason = String.valueOf(cause.getMessage()).replaceAll("([\"/])_", "$1");
                 throw new IllegalArgumentException("invalid " + format + " in line " + line + ": " + reason, e);
             }

@@ -1,8 +1,8 @@
 package dsim.scenarios.graph;
 
-import com.google.common.base.Strings;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Streams;
@@ -25,7 +25,8 @@ final class Lines {
     static Stream<TableRow> all(String text) {
         return Streams.mapWithIndex(
                         text.lines(),
-                        (line, index) -> new TableRow((int) index + 1, ImmutableList.copyOf(WORDS.split(Strings.nullToEmpty(line)))))
+                        (line, index) -> new TableRow(
+                                (int) index + 1, ImmutableList.copyOf(WORDS.split(Strings.nullToEmpty(line)))))
                 .filter(row -> !row.cell(0).startsWith("%") && !row.cell(0).startsWith("#"));
     }
 

@@ -1,10 +1,5 @@
 package dsim.scenarios.live;
 
-import dsim.scenarios.yaml.FlowText;
-import dsim.scenarios.yaml.Tree;
-import dsim.scenarios.yaml.Diagnostics;
-import dsim.scenarios.yaml.Source;
-import dsim.scenarios.yaml.YamlText;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -12,6 +7,11 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.YamlText;
 
 /**
  * A live run as data, complete enough to create the same actors in another process.
@@ -66,7 +66,9 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
     /** The other checks. */
     public ImmutableList<String> checksWithoutFaults() {
         ImmutableList<String> ofFaults = checksOfFaults();
-        return entries("expect").stream().filter(check -> !ofFaults.contains(check)).collect(ImmutableList.toImmutableList());
+        return entries("expect").stream()
+                .filter(check -> !ofFaults.contains(check))
+                .collect(ImmutableList.toImmutableList());
     }
 
     Address listen(String node) {

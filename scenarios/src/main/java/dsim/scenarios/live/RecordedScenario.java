@@ -58,9 +58,13 @@ public final class RecordedScenario implements TraceSink {
             sentAt.put(List.of(event.node(), event.peer()), event.timeNanos());
         } else if (event.kind() == TraceEvent.Kind.DELIVER) {
             boolean isRecorded = recording.addresses().containsKey(event.peer().host());
-            Long sent = sentAt.remove(isRecorded ? List.of(event.peer(), event.node()) : List.of(event.node(), event.peer()));
+            Long sent = sentAt.remove(
+                    isRecorded ? List.of(event.peer(), event.node()) : List.of(event.node(), event.peer()));
             if (sent != null) {
-                latencies.add((event.timeNanos() - sent) / (isRecorded ? 1 : 2));
+                latencies.add((event.timeNanos() - sent)
+                        / (isRecorded
+                                ? 1
+                                : model.map(LiveModel::crossingsPerAnswer).orElse(2)));
             }
         }
     }
@@ -125,13 +129,15 @@ public final class RecordedScenario implements TraceSink {
         }
         parts.keys().forEach((path, value) -> {
             List<String> keys = Splitter.on('.').splitToList(path);
-            Tree.Mapping parent =
-                    keys.size() == 1 ? group : (Tree.Mapping) group.value(keys.get(0)).orElseThrow();
+            Tree.Mapping parent = keys.size() == 1
+                    ? group
+                    : (Tree.Mapping) group.value(keys.get(0)).orElseThrow();
             parent.put(keys.get(keys.size() - 1), group.place(), parse(value));
         });
         List<String> lines = new ArrayList<>(List.of("  " + name + ":"));
-        group.entries().forEach((key, entry) -> lines.add("    " + key + ": "
-                + (key.equals("params") && model.isPresent() ? "&params " : "") + FlowText.of(entry.value())));
+        group.entries()
+                .forEach((key, entry) -> lines.add("    " + key + ": "
+                        + (key.equals("params") && model.isPresent() ? "&params " : "") + FlowText.of(entry.value())));
         return lines;
     }
 

@@ -55,7 +55,8 @@ public final class Recorder implements StepSink, Closeable {
 
     /** Writes the header. */
     void begin(String version, Scenario scenario, LivePlan plan, ImmutableMap<String, Address> addresses) {
-        Recording recording = new Recording(Origin.of(new Build(version, fingerprint), scenario), plan, addresses, Optional.of(options));
+        Recording recording = new Recording(
+                Origin.of(new Build(version, fingerprint), scenario), plan, addresses, Optional.of(options));
         write(JsonPrinter.line(recording.json()));
     }
 

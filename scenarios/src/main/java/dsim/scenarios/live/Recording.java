@@ -1,8 +1,5 @@
 package dsim.scenarios.live;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.util.Optional;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
@@ -10,7 +7,10 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.stored.Origin;
+import java.io.IOException;
+import java.io.Reader;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The header of the recording of a live run. A recording has one JSON object per line: the header, every step of every node,
@@ -21,7 +21,11 @@ import java.util.Map;
  * @param addresses the addresses of the nodes by their names
  * @param options those of the live mode that are no parameters of its algorithm, in YAML; empty before release 0.3.0
  */
-public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Address> addresses, Optional<ImmutableMap<String, String>> options) {
+public record Recording(
+        Origin origin,
+        LivePlan plan,
+        ImmutableMap<String, Address> addresses,
+        Optional<ImmutableMap<String, String>> options) {
 
     private static final String FORMAT = "recording";
 
@@ -47,7 +51,8 @@ public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Addre
         return header.get("options") instanceof Map<?, ?> options
                 ? Optional.of(options.entrySet().stream()
                         .collect(ImmutableMap.toImmutableMap(
-                                option -> String.valueOf(option.getKey()), option -> String.valueOf(option.getValue()))))
+                                option -> String.valueOf(option.getKey()),
+                                option -> String.valueOf(option.getValue()))))
                 : Optional.empty();
     }
 
@@ -69,6 +74,6 @@ public record Recording(Origin origin, LivePlan plan, ImmutableMap<String, Addre
                         origin.definition(JsonReader.text(object, "definition")),
                         ImmutableMap.of()),
                 addresses.buildOrThrow(),
- options(object));
+                options(object));
     }
 }

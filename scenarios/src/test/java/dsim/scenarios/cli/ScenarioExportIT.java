@@ -25,7 +25,7 @@ class ScenarioExportIT {
         return Shell.in(directory).run(line.split(" ", -1));
     }
 
-    private Program start(String line) {
+    private Program start(String line) throws IOException {
         return Program.dsim(directory, line.split(" ", -1));
     }
 
@@ -36,24 +36,28 @@ class ScenarioExportIT {
     /** What a pattern captures in a text, without immediate repetitions. */
     private static List<String> found(String pattern, String text) {
         List<String> all = new ArrayList<>();
-        Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).forEach(each -> {
-            if (all.isEmpty() || !all.get(all.size() - 1).equals(each)) {
-                all.add(each);
-            }
-        });
+        Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .forEach(each -> {
+                    if (all.isEmpty() || !all.get(all.size() - 1).equals(each)) {
+                        all.add(each);
+                    }
+                });
         return all;
     }
 
     @Test
-    void modelsAGroupWhoseLeaderIsKilled() {
+    void modelsAGroupWhoseLeaderIsKilled() throws IOException {
         try (Program gcd = start("serve gcd --port 0")) {
             String member = "live bully 127.0.0.1:" + gcd.port() + " --identity ";
             try (Program leader = start(member + "300,3000000")) {
-                leader.await("new coordinator");
+                leader.prints("new coordinator");
                 try (Program recorded = start(member + "20,1234567 --record group.rec")) {
-                    recorded.await("follows 300/3000000");
-                    leader.close();
-                    recorded.await("20/1234567 is the new coordinator");
+                    recorded.prints("follows 300/3000000");
+                    leader.kill();
+                    recorded.prints("20/1234567 is the new coordinator");
                 }
             }
         }
@@ -61,7 +65,7 @@ class ScenarioExportIT {
         dsim("export group.rec --format scenario --out model.yaml").assertSays(0);
 
         Shell.Said run = dsim("run model.yaml --narrate");
-        run.assertSays(0, "p1 follows 300/3000000", "other1 crashes");
+        run.assertSays(0, "p1 follows 300/3000000", "300/3000000 crashes");
         assertEquals(List.of("300/3000000", "20/1234567"), found("(\\S+) is the new coordinator", run.out()));
         dsim("replay group.rec").assertSays(0, "Leader at the end", "received");
         dsim("hunt group.rec").assertSays(2, "export group.rec --format scenario");
@@ -69,11 +73,11 @@ class ScenarioExportIT {
 
     @Test
     void modelsAFeedWithTheSameCycles() throws IOException {
-        Files.writeString(directory.resolve("q.csv"), "EUR,USD,1.1\nGBP,USD,1.25\nEUR,GBP,0.9\n");
+        Files.writeString(directory.resolve("q.csv"), "EUR,USD,1.1\nGBP,USD,1.25\nEUR,GBP,0.9\n0.3,EUR,GBP,0.88\n");
         try (Program feed = start("serve pricefeed --port 0 --script q.csv");
-                Program detector = start("live arbitrage 127.0.0.1:" + feed.port() + " --max-age 1h --record feed.rec")) {
-            detector.await("finds");
-            detector.await("as 1 /");
+                Program detector =
+                        start("live arbitrage 127.0.0.1:" + feed.port() + " --max-age 1h --record feed.rec")) {
+            detector.prints("reports the end");
             assertFalse(json("replay feed.rec").path("opportunities").isEmpty());
         }
 

@@ -95,10 +95,10 @@ class WithoutResultIT {
     /** The answers are those of the published daemons. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        gcd SERVER         | Malformed message                          | use 'live bully --gcd 127.0.0.1:
+        gcd SERVER         | Malformed message                          | use 'live bully 127.0.0.1:
         bully --gcd SERVER | Unexpected message: ('JOIN', ((1, 2), ())) | use 'live gcd 127.0.0.1:
-        bully --gcd SERVER | Unexpected message: JOIN                   | f25 HOWDY), or --join-verb WORD
-        bully --gcd SERVER | Only local group members currently allowed | on its machine, with --gcd 127.0.0.1:
+        bully --gcd SERVER | Unexpected message: JOIN                   | f25 HOWDY)
+        bully --gcd SERVER | Only local group members currently allowed | on its machine, with the address 127.0.0.1:
         """)
     void sayWhatHelpsIfAGcdRefuses(String command, String answer, String hint) throws IOException {
         try (ServerSocket gcd = server()) {

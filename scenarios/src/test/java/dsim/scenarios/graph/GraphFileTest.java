@@ -35,6 +35,7 @@ class GraphFileTest {
                 "Creator \"x\"~graph~[ node [ id 99999999999 w 1.0E-05 ] edge [ source 99999999999 target \"b\" ]"
                         + " edge [ source 99999999999 target 3 ] edge [ source 4 target 99999999999 ] ]",
                 "// a star~digraph G { b [label=<<i>b</i>>]; c; \"a\":n -> {b c} [w=-1.5]; d -> a }",
+                "digraph G {~graph [~]~a -> b; a -> c; a -> d }",
                 "c a star~~p edge 4 3~e 1 2~ e 1 3~e 4 1",
                 "%%MatrixMarket matrix coordinate real symmetric~4 4 4~2 1 0.5~3 1 1~4 1 2~4 4 1",
                 "%%MatrixMarket matrix coordinate pattern general~1 3 3~1 1~1 2~1 3",

@@ -1,8 +1,8 @@
 package dsim.algorithms.torrent.protocol;
 
-import com.google.common.net.HostAndPort;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
+import com.google.common.net.HostAndPort;
 import dsim.actor.Address;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -35,7 +35,7 @@ public record TrackerUrl(Address address, String target) {
             URI url = new URI(text.strip());
             String authority = url.getRawAuthority(); // getHost() is null for a name with an underscore
             if (Ascii.equalsIgnoreCase("http", String.valueOf(url.getScheme())) && authority != null) {
- HostAndPort host = HostAndPort.fromString(authority.substring(authority.indexOf('@') + 1));
+                HostAndPort host = HostAndPort.fromString(authority.substring(authority.indexOf('@') + 1));
                 String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
                 return new TrackerUrl(
                         Address.parse(host.withDefaultPort(HTTP_PORT).toString()),

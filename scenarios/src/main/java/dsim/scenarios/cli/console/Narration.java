@@ -1,22 +1,17 @@
 package dsim.scenarios.cli.console;
 
-import dsim.scenarios.model.Group;
-import java.util.Map;
-import dsim.scenarios.diagram.Narrator;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
 import dsim.reports.print.PlainText;
-import dsim.scenarios.compile.FaultType;
+import dsim.scenarios.diagram.Narrator;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.PrintWriter;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** Prints the sentences of a {@link Narrator} as the events happen. */
 public final class Narration implements TraceSink {

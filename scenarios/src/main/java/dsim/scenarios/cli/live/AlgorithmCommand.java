@@ -1,9 +1,5 @@
 package dsim.scenarios.cli.live;
 
-import dsim.scenarios.yaml.FlowText;
-import java.util.Objects;
-import java.util.Comparator;
-import dsim.document.Command;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
@@ -14,6 +10,7 @@ import dsim.algorithm.LiveMode.FileReport;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithm.MessageFile;
+import dsim.document.Command;
 import dsim.document.Facts.Fact;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
@@ -43,6 +40,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

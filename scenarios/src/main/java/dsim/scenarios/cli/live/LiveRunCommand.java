@@ -68,7 +68,8 @@ public final class LiveRunCommand implements Callable<Integer> {
         return new LiveSession(console, options, files)
                 .overrides(Given.overrides(console, set, options.givenSeed(), Optional.empty()))
                 .note(ignored(scenario))
-                .unchecked(unchecked).run(plan, atMost);
+                .unchecked(unchecked)
+                .run(plan, atMost);
     }
 
     /** The parts of a scenario that have no effect on a real network. */

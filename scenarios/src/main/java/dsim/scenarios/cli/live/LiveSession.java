@@ -1,14 +1,13 @@
 package dsim.scenarios.cli.live;
 
-import com.google.common.collect.ImmutableMap;
-import dsim.document.Command;
-import java.util.function.Supplier;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.actor.Storage;
 import dsim.algorithm.LiveObserver;
+import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -41,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs a plan on real sockets. Prints the listen addresses, the events as they happen, and the report. Ctrl-C stops the run
@@ -217,7 +217,8 @@ final class LiveSession {
         text.paragraph("note", note.or(observer::note).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
-        Narration narration = new Narration(run.scenario(), console).listening(listening).before(progress::clear);
+        Narration narration =
+                new Narration(run.scenario(), console).listening(listening).before(progress::clear);
         run.listener(event -> {
             narration.on(event);
             console.out().flush();
@@ -242,10 +243,10 @@ final class LiveSession {
         RunReport report = new RunReport(result.run());
         failure.flatMap(any -> partner.get()).ifPresent(report::next);
         if (!unchecked.isEmpty()) {
-            report.fact(new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": a live run has no faults"));
+            report.fact(
+                    new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": a live run has no faults"));
         }
-        return report
-                .in(RunReport.World.LIVE)
+        return report.in(RunReport.World.LIVE)
                 .unreachable(failure)
                 .overrides(overrides)
                 .diagram(diagram.map(recorded -> recorded.diagram(result.run())))

@@ -1,8 +1,5 @@
 package dsim.scenarios.cli.option;
 
-import dsim.scenarios.live.Recording;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
@@ -10,10 +7,13 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.live.Recording;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Suggestions;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -94,7 +94,9 @@ public final class ScenarioSource {
         } else if (isRecording(file)) {
             throw new UsageException(
                     "'" + nameOrFile + "' is the recording of a live run, not a scenario. This makes a scenario of it:",
-                    ImmutableList.of(console.call().with("export", nameOrFile, "--format", "scenario", "--out", "model.yaml").toString()));
+                    ImmutableList.of(console.call()
+                            .with("export", nameOrFile, "--format", "scenario", "--out", "model.yaml")
+                            .toString()));
         }
         return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
     }
@@ -135,7 +137,8 @@ public final class ScenarioSource {
 
     private static boolean isRecording(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(Recording.BEGINNING.length()), StandardCharsets.UTF_8).equals(Recording.BEGINNING);
+            return new String(in.readNBytes(Recording.BEGINNING.length()), StandardCharsets.UTF_8)
+                    .equals(Recording.BEGINNING);
         } catch (IOException e) {
             return false; // reading the scenario reports it
         }

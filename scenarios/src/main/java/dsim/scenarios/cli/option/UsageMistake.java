@@ -1,12 +1,12 @@
 package dsim.scenarios.cli.option;
 
-import java.util.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Suggestions;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,7 +52,10 @@ public final class UsageMistake implements IParameterExceptionHandler {
             String name = word.replaceFirst("=.*", "");
             return "unknown option '" + name + "'" + meant(name, options(command));
         } else if (command.getCommandName().matches("live|serve")) {
-            return "unknown command '" + word + "'" + ofOtherSide(command, word).orElseGet(() -> meant(word, command.getSubcommands().keySet()));
+            return "unknown command '" + word + "'"
+                    + ofOtherSide(command, word)
+                            .orElseGet(
+                                    () -> meant(word, command.getSubcommands().keySet()));
         } else if (ALGORITHMS.contains(command.getCommandName())) {
             return "unknown command '" + word + "'. "
                     + AlgorithmRegistry.hint(word, command.getSubcommands().keySet());

@@ -24,7 +24,8 @@ record RecordedMode<C extends Record, O extends Record>(Recording recording, Liv
         return recording.plan().read(console.algorithms(), ImmutableMap.of()).scenario().stream()
                 .filter(scenario -> scenario.stop().at().isEmpty())
                 .flatMap(scenario -> scenario.groups().stream())
-                .flatMap(group -> modes(recording, group.algorithm(), group.program().config()))
+                .flatMap(group ->
+                        modes(recording, group.algorithm(), group.program().config()))
                 .findFirst();
     }
 
@@ -32,7 +33,8 @@ record RecordedMode<C extends Record, O extends Record>(Recording recording, Liv
             Recording recording, Algorithm<C, ?, ?> algorithm, Object config) {
         return algorithm.liveModes().stream()
                 .filter(mode -> mode.word().equals(recording.plan().name()))
-                .map(mode -> new RecordedMode<>(recording, mode, algorithm.config().cast(config)));
+                .map(mode ->
+                        new RecordedMode<>(recording, mode, algorithm.config().cast(config)));
     }
 
     /** A new observer; empty if the recording lacks options that it needs, as those before 0.3.0 do. */

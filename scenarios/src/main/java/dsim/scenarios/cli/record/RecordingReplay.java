@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.record;
 
-import dsim.scenarios.cli.console.Percent;
 import dsim.algorithm.LiveObserver;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -9,6 +8,7 @@ import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
@@ -68,7 +68,8 @@ public final class RecordingReplay {
         try (Percent percent = new Percent(console, "percent", 100)) {
             Optional<Document> own =
                     observer.failure().isPresent() ? Optional.empty() : observer.report(percent.listener(interruption));
-            report.unreachable(observer.failure()).sections(own.map(Document::sections).orElseGet(observer::sections));
+            report.unreachable(observer.failure())
+                    .sections(own.map(Document::sections).orElseGet(observer::sections));
             own.ifPresent(live -> report.fact(Facts.fact("result", live.title() + ": " + live.summary())));
         }
     }

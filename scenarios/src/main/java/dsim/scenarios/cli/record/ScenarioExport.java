@@ -27,14 +27,17 @@ public final class ScenarioExport {
         Path file = console.directory().resolve(name);
         if (!RecordingReplay.isRecording(file)) {
             throw new UsageException(
-                    "--format scenario needs the recording of a live run (live ... --record FILE), and '" + name + "' is none");
+                    "--format scenario needs the recording of a live run (live ... --record FILE), and '" + name
+                            + "' is none");
         }
         try {
             Recording recording = RecordingReplay.header(console, file);
             Optional<LiveModel> model = RecordedMode.of(console, recording)
                     .map(mode -> mode.model()
-                            .orElseThrow(() -> new IllegalArgumentException("dsim has no model of the other programs of '"
-                                    + mode.mode().word() + "', but of those of 'live bully' and 'live arbitrage'")));
+                            .orElseThrow(
+                                    () -> new IllegalArgumentException("dsim has no model of the other programs of '"
+                                            + mode.mode().word()
+                                            + "', but of those of 'live bully' and 'live arbitrage'")));
             RecordedScenario scenario = new RecordedScenario(recording, model);
             LiveReplayRun replay = RecordingReplay.run(console, file, scenario);
             if (!replay.isIdentical()) {
