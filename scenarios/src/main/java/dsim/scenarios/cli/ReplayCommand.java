@@ -188,6 +188,7 @@ final class ReplayCommand implements Callable<Integer> {
                 throw new BrokenRecordException("the record was modified");
             }
             print(ReplayReport.ofStored(run, e));
+            console.out().flush(); // the command that helps comes last
             throw e;
         }
     }
