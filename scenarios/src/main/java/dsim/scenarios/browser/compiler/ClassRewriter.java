@@ -96,7 +96,8 @@ final class ClassRewriter {
 
         @Override
         public String map(String name) {
-            return name.startsWith("java/") ? classes.getOrDefault(simpleName(name), name) : name;
+            boolean isOfJdk = name.startsWith("java/") || name.startsWith("javax/");
+            return isOfJdk ? classes.getOrDefault(simpleName(name), name) : name;
         }
 
         /** The compiler knows the bootstrap methods of lambdas and records. */
