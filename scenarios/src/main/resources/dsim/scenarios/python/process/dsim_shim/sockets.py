@@ -277,6 +277,8 @@ class Socket:
     def sendmsg(self, buffers: Iterable[object], ancillary: Any = (), flags: int = 0, address: object = None) -> int:
         if list(ancillary):
             reports.unsupported("sendmsg with ancillary data")
+        if address is not None:
+            names.parse(address, self._dsim_endpoint.family, "sendmsg")
         return self.__send(b"".join(map(_bytes, buffers)), _c_int(flags), address)
 
     # Receiving
