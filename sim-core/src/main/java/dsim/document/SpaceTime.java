@@ -17,6 +17,7 @@ import com.google.common.collect.ImmutableMap;
  * @param marks instants that the reader should find
  * @param endNanos when the run ended
  * @param events in the order in which they happened, as named columns of varints; these refer to the lists above by position
+ * @param scene what the player above the diagram needs, as maps, lists, strings and numbers; empty: there is no player
  */
 public record SpaceTime(
         String title,
@@ -28,8 +29,24 @@ public record SpaceTime(
         ImmutableList<Span> spans,
         ImmutableList<Mark> marks,
         long endNanos,
-        ImmutableMap<String, byte[]> events)
+        ImmutableMap<String, byte[]> events,
+        ImmutableMap<String, Object> scene)
         implements Section {
+
+    /** A diagram without a player. */
+    public SpaceTime(
+            String title,
+            String caption,
+            ImmutableList<String> nodes,
+            ImmutableList<String> kinds,
+            ImmutableList<String> names,
+            ImmutableList<String> texts,
+            ImmutableList<Span> spans,
+            ImmutableList<Mark> marks,
+            long endNanos,
+            ImmutableMap<String, byte[]> events) {
+        this(title, caption, nodes, kinds, names, texts, spans, marks, endNanos, events, ImmutableMap.of());
+    }
 
     /**
      * A state that lasts, such as a role or a fault.
@@ -46,7 +63,7 @@ public record SpaceTime(
      */
     public record Mark(long atNanos, int event, boolean isFailure, String label, String text) {}
 
-    /** The same diagram with another title, and a mark before all others. */
+    /** The same diagram without a player, with another title, and a mark before all others. */
     public SpaceTime with(String heading, Mark first) {
         return new SpaceTime(
                 heading,

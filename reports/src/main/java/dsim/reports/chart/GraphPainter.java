@@ -1,5 +1,6 @@
 package dsim.reports.chart;
 
+import dsim.reports.graph.GraphLayout;
 import com.google.common.collect.ImmutableList;
 import dsim.document.GraphDiagram;
 import dsim.document.GraphDiagram.Node;

@@ -1,5 +1,6 @@
 package dsim.reports.chart;
 
+import java.util.List;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Timeline;
 import dsim.document.Timeline.Mark;
@@ -16,6 +17,8 @@ final class TimelinePainter {
     private static final double FONT = 13;
 
     private final Timeline timeline;
+    private static final ImmutableList<String> OUTAGES = ImmutableList.of("down", "paused");
+
     private final ImmutableList<String> kinds;
 
     TimelinePainter(Timeline timeline) {
@@ -76,7 +79,19 @@ final class TimelinePainter {
     }
 
     private Look look(String kind) {
-        return Look.of(kinds.indexOf(kind));
+        Look look = Look.of(kinds.indexOf(kind));
+        return new Look(Look.of(colour(kind)).colour(), look.dash(), look.outline());
+    }
+
+    /** The colours of the player and the space-time diagram: faults are orange, outages grey, and the first role is green. */
+    private int colour(String kind) {
+        List<String> roles = timeline.spans().stream()
+                .filter(span -> !span.lane().equals("faults") && !OUTAGES.contains(span.kind()))
+                .map(Span::kind)
+                .distinct()
+                .sorted()
+                .toList();
+        return OUTAGES.contains(kind) ? 5 : roles.contains(kind) ? 2 + roles.indexOf(kind) % 3 : 1;
     }
 
     private boolean isState(String kind) {

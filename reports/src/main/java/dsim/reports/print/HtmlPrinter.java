@@ -1,5 +1,6 @@
 package dsim.reports.print;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.html.HtmlEscapers;
 import dsim.document.Chart;
@@ -35,19 +36,20 @@ public final class HtmlPrinter {
         :root { color-scheme: light dark; --paper: #ffffff; --ink: #1b1f24; --faint: #57606a; --line: #d0d7de;
           --panel: #f5f7f9; --good: #00663d; --bad: #b3261e; --open: #7a5200; }
         * { box-sizing: border-box; }
-        body { margin: 0 auto; max-width: 860px; padding: 28px 24px 48px; background: var(--paper); color: var(--ink);
+        body { margin: 0 auto; max-width: 1160px; padding: 14px 24px 48px; background: var(--paper); color: var(--ink);
           font: 16px/1.5 system-ui, "Segoe UI", Roboto, "Helvetica Neue", Arial, sans-serif; }
-        h1 { font-size: 26px; line-height: 1.25; margin: 0 0 16px; }
+        h1 { font-size: 21px; line-height: 1.25; margin: 0 0 10px; overflow-wrap: anywhere; }
         h2 { font-size: 20px; margin: 36px 0 10px; }
-        p { margin: 10px 0; }
-        .verdict { margin: 0 0 20px; padding: 10px 14px; border: 1px solid var(--line);
+        p { margin: 10px 0; overflow-wrap: anywhere; }
+        .answer { margin: 8px 0; font-size: 15px; line-height: 1.4; }
+        .verdict { margin: 0 0 8px; padding: 4px 12px; border: 1px solid var(--line);
           border-left: 6px solid currentColor; border-radius: 4px; background: var(--panel); }
         .verdict span { color: var(--ink); margin-left: 8px; }
         .good { color: var(--good); } .bad { color: var(--bad); } .open { color: var(--open); }
         td.good, td.bad, td.open { font-weight: 600; white-space: nowrap; }
         dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px 16px; margin: 16px 0; }
         dt { color: var(--faint); } dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
-        figure { margin: 20px 0; overflow-x: auto; } figure .drawing { min-width: 540px; }
+        figure { margin: 20px 0; }
         figcaption { color: var(--faint); font-size: 14px; margin-top: 6px; max-width: 760px; }
         .scroll { overflow-x: auto; margin: 18px 0; }
         table { border-collapse: collapse; font-size: 14px; line-height: 1.35; }
@@ -63,6 +65,9 @@ public final class HtmlPrinter {
           white-space: pre-wrap; overflow-wrap: anywhere; }
         @media screen and (max-width: 560px) {
           body { padding: 20px 14px 36px; }
+          h1 { font-size: 17px; } .answer { font-size: 14px; }
+          table { font-size: 12px; } th, td { padding: 4px; min-width: 0; overflow-wrap: anywhere; }
+          td.n, td.good, td.bad, td.open { white-space: normal; }
           dl { display: block; } dd { margin: 0 0 8px; }
         }
         @media screen and (prefers-color-scheme: dark) {
@@ -131,13 +136,17 @@ public final class HtmlPrinter {
     }
 
     private void content(Document document) {
+        String answer = String.join(" ", Answer.in(document.sections()).sentences());
         element("h1", document.title());
         if (document.status() != Status.NONE) {
             html.append("<p class=\"verdict ").append(style(document.status())).append("\"><b>");
             html.append(sign(document.status())).append("</b><span>").append(escaped(document.summary()));
             html.append("</span></p>\n");
-        } else if (!document.summary().isEmpty()) {
+        } else if (answer.isEmpty() && !document.summary().isEmpty()) {
             element("p", document.summary());
+        }
+        if (!answer.isEmpty()) {
+            html.append("<p class=\"answer\">").append(escaped(answer)).append("</p>\n");
         }
         document.sections().forEach(this::section);
         if (!document.next().isEmpty()) {
@@ -156,12 +165,14 @@ public final class HtmlPrinter {
             figure(Drawing.svg(chart, "figure-" + ++drawings), chart.caption());
         } else if (section instanceof Timeline timeline) {
             figure(Drawing.svg(timeline, "figure-" + ++drawings), timeline.caption());
-        } else if (section instanceof RingDiagram ring) {
+        } else if (section instanceof RingDiagram ring && !ring.title().isEmpty()) {
             figure(Drawing.svg(ring, "figure-" + ++drawings), ring.caption());
         } else if (section instanceof GraphDiagram graph) {
             graph(graph);
         } else if (section instanceof SpaceTime diagram) {
-            title(section);
+            if (diagram.scene().isEmpty()) { // the player needs no heading
+                title(section);
+            }
             html.append(diagrams.apply(diagram));
             if (!diagram.caption().isEmpty()) {
                 element("p", diagram.caption());

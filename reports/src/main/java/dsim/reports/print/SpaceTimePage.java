@@ -36,6 +36,10 @@ public final class SpaceTimePage {
             "panels",
             "input");
 
+    /** The parts of the player, which {@code player.js} puts together. */
+    private static final ImmutableList<String> PLAYER_SCRIPTS =
+            ImmutableList.of("pace", "moment", "rumours", "stage", "panel", "controls");
+
     private SpaceTimePage() {}
 
     /** The data in the format of the script's function {@code readRun}: a line of JSON, then the columns of the events. */
@@ -66,6 +70,7 @@ public final class SpaceTimePage {
                                         "text", PlainText.escaped(mark.text())))
                                 .toList())
                 .put("end", diagram.endNanos())
+                .put("scene", diagram.scene())
                 .put(
                         "columns",
                         diagram.events().entrySet().stream()
@@ -101,13 +106,17 @@ public final class SpaceTimePage {
     }
 
     static String style() {
-        return resource("spacetime.css");
+        return resource("spacetime.css") + resource("player.css");
     }
 
     static String script() {
         return compact(SCRIPTS.stream()
                         .map(job -> resource("spacetime-" + job + ".js"))
                         .collect(Collectors.joining())
+                + PLAYER_SCRIPTS.stream()
+                        .map(job -> resource("player-" + job + ".js"))
+                        .collect(Collectors.joining())
+                + resource("player.js")
                 + resource("spacetime.js"));
     }
 

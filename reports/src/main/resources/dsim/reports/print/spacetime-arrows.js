@@ -1,4 +1,4 @@
-const DASHES = [[], [8, 4], [2, 3], [10, 3, 2, 3], [5, 2], [1, 4]];
+const DASHES = [[], [12, 3], [10, 3, 2, 3], [5, 2]];
 
 /** Draws messages and the other events. */
 function eventPainter(view, pen, colour, {label, isNamed}) {
@@ -56,9 +56,9 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     for (const key of Object.keys(groups).sort((a, b) => a % 2 - b % 2)) { // faint ones below the others
       const arrows = groups[key], index = key >> 1, isFaded = key % 2 === 0;
       pen.strokeStyle = pen.fillStyle = colour.series[index % 6];
-      pen.globalAlpha = isFaded ? 0.12 : count > 3000 ? 0.5 : 1;
+      pen.globalAlpha = isFaded ? 0.12 : count > 3000 || run.isHeartbeat[run.looks[index]] ? 0.5 : 1;
       pen.lineWidth = count > 1000 ? 0.8 : 1.4;
-      pen.setLineDash(count > 1000 ? [] : DASHES[(index + Math.floor(index / 6)) % 6]);
+      pen.setLineDash(count > 1000 ? [] : run.dash[run.looks[index]]);
       for (let i = 0; i < arrows.length; i += 50) { // longer paths take disproportionately long
         pen.beginPath();
         for (let j = i; j < Math.min(arrows.length, i + 50); j++) {

@@ -69,8 +69,8 @@ function framePainter(view, pen, colour, {label}) {
     pen.fillStyle = colour.faint;
     ticks.forEach((tick, i) => {
       const x = toX(byOrder ? tick : tick * 1e9);
-      line(pen, x, HEAD, x, bottom);
-      if (texts[i] !== texts[i - 1]) label(texts[i], x, 42, 'center');
+      line(pen, x, HEAD - 4, x, bottom);
+      if (texts[i] !== texts[i - 1]) label(texts[i], x, HEAD - 7, 'center');
     });
   }
 
@@ -90,10 +90,10 @@ function framePainter(view, pen, colour, {label}) {
       if (span.node === '') {
         pen.fillStyle = colour.series[1];
         pen.globalAlpha = 0.07;
-        pen.fillRect(x1, 48, x2 - x1, bottom - 48);
+        pen.fillRect(x1, 34, x2 - x1, bottom - 34);
         pen.globalAlpha = 1;
-        pen.fillRect(x1, 48, Math.max(2, x2 - x1), 2);
-        label(span.label, x1 + 2, 62);
+        pen.fillRect(x1, 34, Math.max(2, x2 - x1), 2);
+        label(span.label, x1 + 2, 48);
         continue;
       }
       const node = run.nodes.indexOf(span.node);
@@ -115,12 +115,12 @@ function framePainter(view, pen, colour, {label}) {
       pen.strokeStyle = pen.fillStyle = mark.isFailure ? colour.bad : colour.series[2];
       pen.lineWidth = mark.isFailure ? 2 : 1;
       pen.setLineDash(mark.isFailure ? [] : [2, 4]);
-      line(pen, x, 66, x, bottom);
+      line(pen, x, 52, x, bottom);
       pen.setLineDash([]);
       const text = mark.label;
       const isRight = x + measure(text) > width;
-      if (!label(text, isRight ? x - 4 : x + 4, 78, isRight ? 'right' : 'left')) {
-        label(text[0], x + 3, 78);
+      if (!label(text, isRight ? x - 4 : x + 4, 63, isRight ? 'right' : 'left')) {
+        label(text[0], x + 3, 63);
       }
     }
     pen.lineWidth = 1;

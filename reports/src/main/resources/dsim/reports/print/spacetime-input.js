@@ -1,4 +1,7 @@
 const KEYS = [
+  [['space'], 'play and pause'],
+  [[',', '.'], 'the previous and the next event that matters'],
+  [['-', '+', 'r'], 'play slower, faster, and from the beginning'],
   [['wheel', 'w', 's'], 'zoom in and out'],
   [['drag', 'a', 'd', '←', '→'], 'earlier and later'],
   [['↑', '↓'], 'other nodes, if they do not all fit'],
@@ -78,6 +81,7 @@ function listenToKeys(view, go, redraw, {root, canvas, search, keys}) {
       }
       return;
     }
+    if (event.target.matches('.player input, .player select')) return;
     const isHere = root.contains(event.target) || event.target === document.body && root === document.querySelector('.spacetime');
     const isScroll = event.key === 'ArrowUp' || event.key === 'ArrowDown';
     if (isHere && Object.hasOwn(commands, event.key) && !(isScroll && event.target !== canvas)) {

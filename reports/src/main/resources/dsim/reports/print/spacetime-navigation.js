@@ -10,11 +10,15 @@ function createNavigation(view, on) {
 
   /** Replaces the run. Nothing of the new one is selected or hidden. */
   function load(run) {
-    run.looks = run.names.map((_, name) => name).filter(name => run.counts[name]);
+    run.looks = run.names.map((_, name) => name).filter(name => run.counts[name]) // in the order of the chart of messages
+        .sort((a, b) => run.counts[b] - run.counts[a] || (run.names[a] < run.names[b] ? -1 : 1));
+    run.isHeartbeat = run.names.map((_, name) => run.scene.heartbeats?.includes(name));
+    const bold = run.looks.filter(name => !run.isHeartbeat[name]);
+    run.dash = run.names.map((_, name) => run.isHeartbeat[name] ? [2, 3] : DASHES[Math.max(0, bold.indexOf(name)) % DASHES.length]);
     run.look = run.names.map((_, name) => run.looks.indexOf(name));
     run.states = [...run.spans, ...outages(run)];
-    const roles = [...new Set(run.spans.filter(span => span.node).map(span => span.label))];
-    run.states.forEach(span => span.look = 2 + roles.indexOf(span.label) % 4);
+    const roles = [...new Set(run.spans.filter(span => span.node).map(span => span.label))].sort();
+    run.states.forEach(span => span.look = 2 + roles.indexOf(span.label) % 3);
     view.run = run;
     view.left = Math.min(LEFT_MAX, Math.max(...run.nodes.slice(0, 2000).map(measure), 30) + 16);
     view.hiddenNames = new Uint8Array(run.names.length);

@@ -50,7 +50,7 @@ function fillLegend({run, hiddenNames, hiddenNodes}, go, legend, palette) {
     }});
     item.setAttribute('aria-pressed', String(!hiddenNames[name]));
     item.innerHTML = `<svg width="34" height="10"><path d="M0 5H34" stroke="${palette.series[i % 6]}" stroke-width="2.5"
-      stroke-dasharray="${DASHES[(i + Math.floor(i / 6)) % 6].join(' ') || 'none'}"/></svg>`;
+      stroke-dasharray="${run.dash[name].join(' ') || 'none'}"/></svg>`;
     item.append(`${run.names[name]} ${run.counts[name].toLocaleString('en')}`);
   });
   run.nodes.forEach((name, node) => {

@@ -6,9 +6,7 @@
 function spaceTime(root, link = () => {}) {
   const COMPARED = 3e5; // the most events of runs that are compared
   root.replaceChildren();
-  make('p', root, {textContent: 'Each row is a node and time runs to the right. An arrow is a message from its sender to its receiver; '
-      + 'a cross ends one that was lost. Diamonds are what nodes report, circles are timers. A coloured part of a row is a role, such as '
-      + 'leader; a grey one is a node that is down.', className: 'hint'});
+  const player = createPlayer(root, () => screen.colours(false), followPlayer);
   const tools = make('div', root, {className: 'row tools'});
   const search = make('input', tools, {type: 'search', placeholder: 'Search, such as type:Election from:p3 drop:yes'});
   search.setAttribute('aria-label', 'Search events');
@@ -20,21 +18,47 @@ function spaceTime(root, link = () => {}) {
   button('Save PNG', 'the visible part as an image', () => screen.save('png'));
   button('Keys', 'key ?', () => keys.showModal());
   const legend = make('div', root, {className: 'row'});
-  const canvas = make('canvas', root, {tabIndex: 0, className: 'drawing'});
+  const plot = make('div', root, {className: 'plot'});
+  const canvas = make('canvas', plot, {tabIndex: 0, className: 'drawing'});
   canvas.setAttribute('role', 'img');
+  const cursor = make('div', plot, {className: 'cursor', hidden: true});
+  make('p', root, {textContent: 'This space-time diagram has a row for each node, and time runs to the right. An arrow is a message; '
+      + 'a cross ends one that was lost. Diamonds are what nodes report, circles are timers. A coloured part of a row is a role, such as '
+      + 'leader; a grey one is a node that is down.', className: 'hint'});
   const detail = make('div', root, {className: 'detail'});
   detail.setAttribute('aria-live', 'polite');
   const keys = keysDialog(root);
 
   const view = createView(), screen = createScreen(view, canvas);
   const go = createNavigation(view, {change: onChange, select: onSelect, arrange: onArrange});
-  let remembering;
+  let remembering, now = -1, isInSight = false;
+  new IntersectionObserver(entries => isInSight = entries.at(-1).isIntersecting, {threshold: 0.2}).observe(canvas);
+  ['pointerdown', 'wheel', 'keydown'].forEach(input => canvas.addEventListener(input, event => event.key === ' ' || player.pause()));
+  player.onmessage = sent => go.select(sent);
   listenToKeys(view, go, screen.redraw, {root, canvas, search, keys});
   listenToPointer(view, go, canvas);
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => view.run && go.arrange());
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
+    if (view.run) go.arrange();
+    player.recolour();
+  });
   root.inert = true; // until there is a run
 
+  /** Keeps the time of the player in sight, while that plays or the reader moves it. */
+  function followPlayer(nanos, isMoved) {
+    const place = view.ofTime(nanos), isAdvancing = now >= 0 && nanos > now;
+    now = nanos;
+    if ((isMoved || isAdvancing && isInSight) && (place < view.from || place > view.to)) go.move(place - view.from - (view.to - view.from) / 10);
+    placeCursor();
+  }
+
+  function placeCursor() {
+    const x = view.toX(view.ofTime(now));
+    cursor.hidden = now < 0 || x < view.left || x > view.width - 2;
+    cursor.style.left = x + 'px';
+  }
+
   function refresh() {
+    placeCursor();
     const name = view.byOrder ? 'Axis: a step for each event' : 'Axis: real time';
     if (axis.textContent !== name) axis.textContent = name;
     screen.redraw();
@@ -49,6 +73,7 @@ function spaceTime(root, link = () => {}) {
 
   function onSelect() {
     const {run, selected} = view;
+    if (selected >= 0 && !root.inert) player.seek(run.time[selected]);
     describe(view, go, detail);
     const message = selected < 0 || run.isLocal(selected) ? '' : identity(run, run.origin(selected));
     diagram.onselect(selected, message.includes('#') ? message : '', detail);
@@ -59,20 +84,31 @@ function spaceTime(root, link = () => {}) {
   }
 
   function load(bytes) {
+    root.inert = true;
     screen.resize();
     go.load(readRun(bytes));
     failure.hidden = !view.run.marks.some(mark => mark.isFailure);
+  }
+
+  /** Plays the run that was loaded, from an instant or else from its own beginning. */
+  function play(nanos) {
     root.inert = false;
+    now = -1;
+    player.show(view.run, nanos);
   }
 
   const diagram = {
+    player,
     /** Called with the selected event, the identity of its message if it is one, and the element that describes it. */
     onselect() {},
     /** Draws a run: the bytes of SpaceTimePage.data. Opens as the address of the page says, or at the first failed check. */
     show(bytes, followsAddress = true) {
       load(bytes);
-      if (!(followsAddress && recallView(view, go))) go.openAtStart();
+      const isRecalled = followsAddress && recallView(view, go);
+      if (!isRecalled) go.openAtStart();
       search.value = view.query;
+      play();
+      if (isRecalled && view.selected >= 0) player.seek(view.run.time[view.selected]);
     },
     /**
      * Draws the next run of a scenario that was changed. The selected event stays in sight if it still happens at its time; otherwise
@@ -87,25 +123,26 @@ function spaceTime(root, link = () => {}) {
       go.move(anchor < 0 ? view.ofTime(nanos) - middle : view.position(anchor) - place);
       go.scrollBy(scroll);
       go.select(anchor);
-      if (Math.max(before.kind.length, run.kind.length) >= COMPARED) return null;
-      const now = outcomes(run), same = selected >= 0 && now.get(keyOf(before, selected));
+      const current = Math.max(before.kind.length, run.kind.length) < COMPARED && outcomes(run);
+      const same = current && selected >= 0 && current.get(keyOf(before, selected));
       if (same) go.select(same.events[before.isEnd(selected) ? 1 : 0], anchor >= 0);
-      return compare(run, outcomes(before), now);
+      play(now);
+      return current ? compare(run, outcomes(before), current) : null;
     },
     /** Selects an event and brings it into sight. */
     select: go.select,
-    /** The number of events. */
-    size: () => view.run.kind.length,
+    /** The number of events up to an instant, or of all. */
+    size: (nanos = Infinity) => first(view.run.kind.length, i => view.run.time[i] > nanos),
     /** When an event happened, in nanoseconds. */
     time: event => view.run.time[event],
     /** The node of an event. */
     node: event => view.run.nodes[view.run.node[event]],
     /** The first instant after an event, for a crash of its node; -1 if the node is down or the run is over. */
     crashTime(event) {
-      const run = view.run, now = run.time[event];
-      const last = run.changes.findLast(i => run.node[i] === run.node[event] && run.time[i] <= now);
+      const run = view.run, at = run.time[event];
+      const last = run.changes.findLast(i => run.node[i] === run.node[event] && run.time[i] <= at);
       const isUp = last !== undefined && run.kinds[run.kind[last]] !== 'crash';
-      return isUp && now < run.end ? now + 1 : -1; // a fault precedes all other events of its instant
+      return isUp && at < run.end ? at + 1 : -1; // a fault precedes all other events of its instant
     },
     /** Brings an instant into sight. */
     centre: nanos => go.centre(nanos),

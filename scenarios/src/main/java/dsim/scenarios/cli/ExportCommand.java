@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.diagram.Animation;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -55,6 +56,7 @@ final class ExportCommand implements Callable<Integer> {
 
     private static final String PCAPNG = "pcapng";
     private static final String SCENARIO = "scenario";
+    private static final String ANIMATION = "animation";
     private static final String OVERLAY = "overlay";
 
     private static final ImmutableMap<String, Function<TextExport, String>> TEXT_FORMATS = ImmutableMap.of(
@@ -78,7 +80,7 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             required = true,
             paramLabel = "FORMAT",
-            description = "shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its links, as GraphML), or"
+            description = "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay, animation (its links, as GraphML), or"
                     + " scenario (a model of a live run).")
     private String format = "";
 
@@ -126,7 +128,7 @@ final class ExportCommand implements Callable<Integer> {
             return scenario(file);
         } else if (isCapture && file.isEmpty()) {
             throw new UsageException("--format pcapng writes binary data: name a file with --out");
-        } else if (!isCapture && !format.equals(OVERLAY) && !TEXT_FORMATS.containsKey(format)) {
+        } else if (!isCapture && !format.equals(OVERLAY) && !format.equals(ANIMATION) && !TEXT_FORMATS.containsKey(format)) {
             throw new UsageException("--format " + format
                     + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay, scenario");
         }
@@ -156,18 +158,25 @@ final class ExportCommand implements Callable<Integer> {
             console.report("exported " + capture.extent());
             return ExitCode.OK;
         }
-        SpaceTimeRecorder recorder = SpaceTimeRecorder.of(filter, named.isLive());
-        execute(named, recorder);
+        boolean isAnimation = format.equals(ANIMATION);
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.of(
+                isAnimation ? new EventFilter(Range.closed(0L, last), filter.nodes(), filter.types()) : filter,
+                named.isLive());
+        RunResult result = execute(named, recorder);
         TextExport export = new TextExport(recorder);
         String content;
         try {
-            content = Objects.requireNonNull(TEXT_FORMATS.get(format)).apply(export);
+            content = isAnimation
+                    ? Animation.of(recorder, result, time)
+                    : Objects.requireNonNull(TEXT_FORMATS.get(format)).apply(export);
         } catch (IllegalArgumentException e) {
             throw new UsageException("--format " + format + ": " + e.getMessage()
                     + "; choose events with --nodes, --types, --from or --to");
         }
         write(file, content);
-        console.report("exported " + export.extent());
+        if (!isAnimation) {
+            console.report("exported " + export.extent());
+        }
         return ExitCode.OK;
     }
 

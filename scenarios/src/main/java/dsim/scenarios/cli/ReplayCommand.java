@@ -147,7 +147,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     private int replay(RecordedRun run) throws IOException, BrokenRecordException {
         RunTimeline timeline = new RunTimeline();
-        SpaceTimeRecorder diagram = SpaceTimeRecorder.simulated();
+        SpaceTimeRecorder diagram = SpaceTimeRecorder.simulated().narrating(run.scenario());
         ImmutableList.Builder<TraceSink> sinks = ImmutableList.builder();
         if (files.isAsked() || files.isJson()) {
             sinks.add(timeline, diagram);

@@ -149,7 +149,7 @@ final class RunCommand implements Callable<Integer> {
             listeners.add(timeline);
         }
         Optional<SpaceTimeRecorder> recorder =
-                files.hasPage() ? Optional.of(SpaceTimeRecorder.simulated()) : Optional.empty();
+                files.hasPage() ? Optional.of(SpaceTimeRecorder.simulated().narrating(scenario)) : Optional.empty();
         recorder.ifPresent(listeners::add);
         listeners.add(interruption);
         long begun = console.clock().read();

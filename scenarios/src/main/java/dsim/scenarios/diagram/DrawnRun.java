@@ -20,7 +20,7 @@ public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
     /** Runs a scenario in the simulator. */
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
         RunTimeline timeline = new RunTimeline();
-        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated();
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
         RunResult result = ScenarioRun.of(
                 scenario,
                 ImmutableList.<TraceSink>builder()

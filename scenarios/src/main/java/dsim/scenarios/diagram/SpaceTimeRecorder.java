@@ -1,5 +1,7 @@
 package dsim.scenarios.diagram;
 
+import java.util.TreeMap;
+import dsim.scenarios.model.Scenario;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
@@ -42,6 +44,9 @@ public final class SpaceTimeRecorder implements TraceSink {
     /** The greatest total length of all different texts. */
     private static final int TEXTS_MAX = 1 << 25;
 
+    /** Later events are described by their own text. */
+    private static final int SENTENCES_MAX = 2000;
+
     private record Timer(int node, Object timer) {}
 
     List<RecordedEvent> events = new ArrayList<>();
@@ -62,6 +67,10 @@ public final class SpaceTimeRecorder implements TraceSink {
     /** One in so many messages outside of the period in full; a power of two. */
     int oneIn = 1;
 
+    /** The last sentence of each instant, by its time in nanoseconds. */
+    final Map<Long, String> narration = new TreeMap<>();
+
+    private Optional<Narrator> narrator = Optional.empty();
     private final EventFilter filter;
 
     /** The period of which nothing is left out. */
@@ -111,6 +120,12 @@ public final class SpaceTimeRecorder implements TraceSink {
     /** Records a live run, or one replayed from a recording. */
     public static SpaceTimeRecorder live() {
         return of(EventFilter.ALL, true);
+    }
+
+    /** Lets the algorithms of a scenario describe its events for the player. */
+    public SpaceTimeRecorder narrating(Scenario scenario) {
+        narrator = Optional.of(new Narrator(scenario));
+        return this;
     }
 
     /** The number of recorded events. */
@@ -165,6 +180,9 @@ public final class SpaceTimeRecorder implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
+        if (narrator.isPresent() && narration.size() < SENTENCES_MAX) {
+            narrator.get().sentence(event).ifPresent(sentence -> narration.put(event.timeNanos(), cut(sentence)));
+        }
         switch (event.kind()) {
             case SEND -> send(event);
             case DUPLICATE ->

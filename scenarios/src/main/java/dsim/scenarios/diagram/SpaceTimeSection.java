@@ -69,7 +69,12 @@ final class SpaceTimeSection {
                 spans(),
                 marks(),
                 result.virtualNanos(),
-                events);
+                events,
+                scene().json());
+    }
+
+    Scene scene() {
+        return new Scene(recorded, result, nodes);
     }
 
     /** When the first check failed, or else the end of the run. */

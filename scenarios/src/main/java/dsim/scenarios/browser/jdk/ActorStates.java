@@ -1,5 +1,8 @@
 package dsim.scenarios.browser.jdk;
 
+import java.util.stream.Stream;
+import dsim.scenarios.run.EventText;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -83,25 +86,30 @@ public final class ActorStates implements TraceSink {
         } else if (value instanceof Optional<?> optional) {
             return text(optional.orElse(null), depth);
         } else if (value instanceof Collection<?> collection) {
-            return collection.stream()
-                    .limit(TEXT_MAX)
-                    .map(each -> text(each, depth + 1))
-                    .collect(Collectors.joining(", ", "[", "]"));
+            return list(collection.stream().map(each -> text(each, depth + 1)), depth);
         } else if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .limit(TEXT_MAX)
-                    .map(entry -> text(entry.getKey(), depth + 1) + ": " + text(entry.getValue(), depth + 1))
-                    .collect(Collectors.joining(", ", "{", "}"));
+            return list(
+                    map.entrySet().stream()
+                            .map(entry -> text(entry.getKey(), depth + 1) + ": " + text(entry.getValue(), depth + 1)),
+                    depth);
         } else if (value instanceof Object[] array) {
             return text(Arrays.asList(array), depth);
         } else if (!(value instanceof Record || value instanceof Comparable) && TypeTable.contains(value.getClass())) {
             if (depth == 1) {
                 shown.add(value);
             }
-            return fields(value, depth).entrySet().stream()
-                    .map(field -> field.getKey() + " " + field.getValue())
-                    .collect(Collectors.joining(", ", "(", ")"));
+            ImmutableMap<String, String> fields = fields(value, depth);
+            if (fields.size() <= 1) {
+                return Iterables.getOnlyElement(fields.values(), CONSTANT);
+            }
+            return list(fields.entrySet().stream().map(field -> field.getKey() + " " + field.getValue()), depth);
         }
-        return String.valueOf(value);
+        return EventText.readable(String.valueOf(value));
+    }
+
+    /** Only a list within another one needs brackets. */
+    private static String list(Stream<String> items, int depth) {
+        String text = items.limit(TEXT_MAX).collect(Collectors.joining(", "));
+        return text.isEmpty() ? "none" : depth > 1 ? "(" + text + ")" : text;
     }
 }

@@ -154,7 +154,7 @@ final class LiveSession {
             interruption.stops(run::stop);
             begin(plan, run, progress);
             Optional<SpaceTimeRecorder> diagram =
-                    files.hasPage() ? Optional.of(SpaceTimeRecorder.live()) : Optional.empty();
+                    files.hasPage() ? Optional.of(SpaceTimeRecorder.live().narrating(run.scenario())) : Optional.empty();
             diagram.ifPresent(run::listener);
             log.ifPresent(file -> run.listener(new Narration(run.scenario(), file).listening(run.addresses())));
             long begun = console.clock().read();

@@ -1,4 +1,4 @@
-package dsim.reports.chart;
+package dsim.reports.graph;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -12,7 +12,7 @@ import org.jgrapht.alg.drawing.model.MapLayoutModel2D;
 import org.jgrapht.alg.drawing.model.Point2D;
 
 /** Places the vertices of a graph by the forces of Fruchterman and Reingold. They start on a circle, so no chance is involved. */
-final class GraphLayout {
+public final class GraphLayout {
 
     private static final int ITERATIONS = 150;
     private static final double SIDE = 1000;
@@ -23,7 +23,7 @@ final class GraphLayout {
     private GraphLayout() {}
 
     /** The places, stretched to fill an area. */
-    static <V, E> ImmutableMap<V, Point2D> of(Graph<V, E> graph, Box2D area) {
+    public static <V, E> ImmutableMap<V, Point2D> of(Graph<V, E> graph, Box2D area) {
         LayoutModel2D<V> model = new MapLayoutModel2D<>(Box2D.of(SIDE, SIDE));
         new CircularLayoutAlgorithm2D<V, E>(SIDE / 4).layout(graph, model);
         FRLayoutAlgorithm2D<V, E> forces = new FRLayoutAlgorithm2D<>(ITERATIONS, LINK_LENGTH);

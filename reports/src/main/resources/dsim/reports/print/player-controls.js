@@ -1,0 +1,48 @@
+const SPEEDS = [0.25, 0.5, 1, 2, 4, 16, 64];
+
+/** The buttons, the scrubber and the keys of a player. They call the functions of act. */
+function createControls(root, act) {
+  const row = make('div', root, {className: 'controls'});
+  const button = (textContent, title, onclick, className = '') => make('button', row, {type: 'button', textContent, title, onclick, className});
+  const toggle = button('▶ Play', 'play or pause (space)', () => act.toggle(), 'toggle');
+  button('‹ Back', 'the previous event that matters (key ,)', () => act.step(-1));
+  button('Next ›', 'the next event that matters (key .)', () => act.step(1));
+  const clock = make('span', row, {className: 'clock', title: 'the time in the run'});
+  const track = make('div', row, {className: 'track'});
+  const marks = make('div', track, {className: 'marks'});
+  const scrubber = make('input', track, {type: 'range', min: 0, step: 'any', oninput: () => act.scrub(Number(scrubber.value))});
+  scrubber.setAttribute('aria-label', 'Time');
+  const speed = make('select', row, {title: 'speed (keys - and +)'});
+  SPEEDS.forEach(factor => make('option', speed, {value: factor, textContent: factor + '×', selected: factor === 1}));
+
+  const changeSpeed = by => speed.selectedIndex = Math.max(0, Math.min(SPEEDS.length - 1, speed.selectedIndex + by));
+  const commands = {' ': () => act.toggle(), ',': () => act.step(-1), '.': () => act.step(1), '-': () => changeSpeed(-1),
+    '+': () => changeSpeed(1), r: () => act.scrub(0)};
+  document.addEventListener('keydown', event => {
+    const isTaken = event.target.matches('textarea, select, summary, input:not([type=range])')
+        || event.key === ' ' && event.target.matches('button');
+    if (!isTaken && !root.hidden && !event.ctrlKey && !event.metaKey && !event.altKey && Object.hasOwn(commands, event.key)) {
+      event.preventDefault();
+      commands[event.key]();
+    }
+  });
+
+  return {
+    speed: () => Number(speed.value),
+    /** Marks the faults and the failed checks of a run on the scrubber. */
+    load(run, pace) {
+      scrubber.max = pace.length;
+      marks.replaceChildren();
+      const mark = (nanos, title, className) =>
+          make('i', marks, {title, className}).style.left = `${100 * pace.millisAt(nanos) / pace.length}%`;
+      run.spans.filter(span => !span.node).slice(0, 300).forEach(span => mark(span.from, span.label, 'fault'));
+      run.marks.filter(each => each.isFailure).forEach(each => mark(each.at, each.label, 'failure'));
+    },
+    show(millis, nanos, isPlaying) {
+      scrubber.value = millis;
+      setText(clock, (nanos / 1e9).toFixed(3) + ' s');
+      scrubber.setAttribute('aria-valuetext', clock.textContent);
+      setText(toggle, isPlaying ? '❚❚ Pause' : '▶ Play');
+    },
+  };
+}

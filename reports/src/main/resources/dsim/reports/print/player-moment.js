@@ -1,0 +1,55 @@
+/** On the screen, no message is faster than this, and the cross of a lost one stays this long. In milliseconds. */
+const FLIGHT_MIN = 350, CROSS_STAYS = 800;
+
+/** The most messages that are drawn at once. */
+const FLIGHTS_MAX = 2000;
+
+/** What is to be seen at a time of the playing: the nodes with their states, the messages on their way, and the cuts. */
+function momentAt(run, pace, millis) {
+  const nanos = pace.nanosAt(millis), {places} = run.scene;
+  const isNow = span => span.from <= nanos && (nanos < span.to || span.to >= run.end);
+  const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / 1000, y: y / 1000, outage: '', roles: [],
+    isStarted: !(run.startTimes[node] > nanos)}));
+  for (const span of run.states) {
+    const node = isNow(span) && nodes[run.positions.get(span.node)];
+    if (node && span.isDown) node.outage = span.label;
+    else if (node) node.roles.push(span);
+  }
+  const cuts = run.scene.cuts.filter(isNow), partition = cuts.findLast(cut => cut.isPartition);
+  if (partition) {
+    const since = millis - pace.millisAt(partition.from), until = pace.millisAt(partition.to) - millis;
+    separate(nodes, partition.parts, Math.min(1, since / 300, partition.to >= run.end ? 1 : until / 300));
+  }
+  const all = flightsAt(run, pace, millis), oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
+  const flights = oneIn === 1 ? all : all.filter(flight => (Math.imul(flight.sent, 0x9e3779b1) >>> 16) % oneIn === 0);
+  return {nanos, nodes, cuts, partition, flights, oneIn, rumour: rumourAt(run, nanos)};
+}
+
+/** Moves the parts of a partition a share of the way to places side by side. */
+function separate(nodes, parts, share) {
+  parts.forEach((part, i) => part.map(node => nodes[node]).forEach(node => {
+    node.x += share * ((i + 0.15 + 0.7 * node.x) / parts.length - node.x);
+  }));
+}
+
+/** The messages on their way, each with the share of it that it has covered. A lost one stops short of its receiver. */
+function flightsAt(run, pace, millis) {
+  const flights = [], shown = run.scene.places.length;
+  const oldest = pace.nanosAt(millis - FLIGHT_MIN - CROSS_STAYS), now = pace.nanosAt(millis);
+  const future = first(run.kind.length, i => run.time[i] > now);
+  for (let a = first(run.to.length, i => run.time[run.to[i]] >= oldest); a < run.to.length; a++) {
+    const sent = run.from[a], over = run.to[a];
+    if ((a & 511) === 0 && run.earliest[a >> 9] >= future) {
+      a += 511;
+    } else if (sent < future && run.node[sent] < shown && run.link[sent] < shown) {
+      const begin = pace.millisAt(run.time[sent]), end = Math.max(pace.millisAt(run.time[over]), begin + FLIGHT_MIN);
+      const isLost = run.kind[over] === run.DROP;
+      if (millis < end + (isLost ? CROSS_STAYS : 0)) {
+        const reach = !isLost ? 1 : run.names[run.name[over]] === 'down' ? 0.8 : 0.5;
+        flights.push({sent, from: run.node[sent], to: run.link[sent], type: run.name[sent], isOver: millis >= end,
+          share: reach * Math.min(1, (millis - begin) / (end - begin))});
+      }
+    }
+  }
+  return flights;
+}

@@ -1,0 +1,155 @@
+/**
+ * Plays a run in an element: its nodes, and the messages between them.
+ *
+ * @param colours returns the colours of the page
+ * @param onTime called with the nanoseconds that are shown, and whether the reader has moved there
+ */
+function createPlayer(parent, colours, onTime) {
+  const LEAD_IN = 5000; // milliseconds of playing before a failure
+  const root = make('div', parent, {className: 'player', hidden: true});
+  const canvas = make('canvas', root, {className: 'stage', onclick});
+  canvas.setAttribute('role', 'img');
+  canvas.setAttribute('aria-label', 'The nodes, and the messages between them');
+  const caption = make('p', root, {className: 'caption'});
+  const headline = make('b', caption), narration = make('span', caption);
+  headline.setAttribute('aria-live', 'polite');
+  const controls = createControls(root, {toggle: () => isPlaying ? pause() : play(), step, scrub: moveTo});
+  const side = make('div', root, {className: 'side'});
+  const types = make('div', side, {className: 'types'}), note = make('p', side, {className: 'note'});
+  const choice = make('select', side, {onchange: () => select(Number(choice.value))});
+  choice.setAttribute('aria-label', 'Node to describe');
+  const state = make('p', side, {className: 'state'}), extras = make('div', side);
+  const story = make('ol', side, {className: 'story'});
+
+  const stage = createStage(canvas);
+  let run, pace, colour, moment, stops, millis = 0, selected = -1, isPlaying = false, frame, frameTime;
+  new ResizeObserver(() => run && draw()).observe(canvas);
+
+  function draw(isMoved = false) {
+    moment = momentAt(run, pace, millis);
+    stage.draw(run, moment, colour, selected);
+    controls.show(millis, moment.nanos, isPlaying);
+    const event = latest(run.scene.story, moment.nanos), sentence = narrationAt(run, moment.nanos);
+    setText(headline, event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '');
+    setText(narration, sentence === event?.text ? '' : sentence);
+    setText(note, describeStage(run, moment));
+    setText(state, selected < 0 ? '' : describeNode(run, moment, selected).join('\n'));
+    [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === event));
+    onTime(moment.nanos, isMoved);
+    player.ondraw(moment.nodes[selected], isPlaying);
+  }
+
+  function advance(now) {
+    millis = Math.min(pace.length, millis + Math.min(100, now - (frameTime ?? now)) * controls.speed());
+    frameTime = now;
+    isPlaying = millis < pace.length;
+    draw();
+    if (isPlaying) frame = requestAnimationFrame(advance);
+  }
+
+  function play() {
+    if (isPlaying) return;
+    if (millis >= pace.length) millis = 0;
+    [isPlaying, frameTime] = [true, undefined];
+    frame = requestAnimationFrame(advance);
+  }
+
+  function pause() {
+    if (!isPlaying) return;
+    cancelAnimationFrame(frame);
+    isPlaying = false;
+    draw();
+  }
+
+  function moveTo(time) {
+    millis = time;
+    draw(true);
+  }
+
+  function step(direction) {
+    const next = direction > 0 ? stops.find(stop => stop > millis + 1) : stops.findLast(stop => stop < millis - (isPlaying ? 700 : 1));
+    moveTo(next ?? (direction > 0 ? pace.length : 0));
+  }
+
+  function select(node) {
+    choice.value = selected = node;
+    draw();
+  }
+
+  function onclick(event) {
+    const {node, flight} = stage.find(event.offsetX, event.offsetY);
+    if (!flight) select(node);
+    if (node >= 0 && !event.shiftKey) player.onnode(moment.nodes[node], moment.nanos);
+    if (flight) player.onmessage(flight.sent, identity(run, flight.sent));
+  }
+
+  /** The times of the events that matter: those of the story, and sentences of the algorithm that are well apart from others. */
+  function findStops() {
+    const times = run.scene.story.map(event => pace.millisAt(event.at));
+    for (const {at} of run.scene.narration) {
+      if (times.every(time => Math.abs(time - pace.millisAt(at)) > 2500)) times.push(pace.millisAt(at));
+    }
+    return times.sort((a, b) => a - b);
+  }
+
+  function load(next) {
+    run = next;
+    pace = createPace(run.scene.pace);
+    run.positions = new Map(run.nodes.map((name, node) => [name, node]));
+    run.startTimes = [];
+    run.changes.forEach(event => run.startTimes[run.node[event]] ??= run.time[event]);
+    run.rumours = run.scene.links.length ? findRumours(run) : [];
+    stops = findStops();
+    root.hidden = false;
+    controls.load(run, pace);
+    choice.replaceChildren();
+    make('option', choice, {value: -1, textContent: 'Click a node to see its state'});
+    run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.nodes[node]}));
+    choice.value = selected = selected < run.scene.places.length ? selected : -1;
+    story.replaceChildren();
+    for (const {at, text} of run.scene.story.slice(0, 100)) {
+      const item = make('button', make('li', story), {type: 'button', onclick: () => moveTo(pace.millisAt(at))});
+      make('time', item, {textContent: (at / 1e9).toFixed(3) + ' s'});
+      make('span', item, {textContent: text});
+    }
+  }
+
+  const player = {
+    /** Called with a node that was clicked, and the time. */
+    onnode() {},
+    /** Called with the sending and the identity of a message that was clicked. */
+    onmessage() {},
+    /** Called after each picture with the selected node, if there is one, and whether the run is playing. */
+    ondraw() {},
+    /** An element below the state of the selected node, for a page that knows more about it. */
+    extras,
+    play, pause,
+    /** Shows a run from an instant. Without one, a failed run begins shortly before its failure. */
+    show(next, nanos) {
+      if (!next.scene.pace) return;
+      load(next);
+      const failure = run.marks.find(mark => mark.isFailure);
+      millis = nanos !== undefined ? pace.millisAt(nanos) : failure ? Math.max(0, pace.millisAt(failure.at) - LEAD_IN) : 0;
+      player.recolour();
+      if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
+    },
+    /** Stops at an instant. */
+    seek(nanos) {
+      if (!run) return;
+      pause();
+      millis = pace.millisAt(nanos);
+      draw();
+    },
+    recolour() {
+      if (!run) return;
+      colour = colours();
+      fillTypes(run, types, colour);
+      draw();
+    },
+    /** What is drawn, for programs. */
+    drawn: () => moment && {nanos: moment.nanos, isPlaying, caption: headline.textContent, length: pace.length,
+      nodes: moment.nodes.map(({name, outage, roles, point}) => ({name, outage, point, roles: roles.map(role => role.label)})),
+      messages: moment.flights.map(({sent, share, isOver, point}) => ({identity: identity(run, sent), share, isLost: isOver, point}))},
+  };
+  return player;
+}
