@@ -61,8 +61,8 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--faults",
             paramLabel = "KINDS",
-            description =
-                    "Some of late,slow,loss,crash,pause,stop, or 'all' (default: as 'chaos:', else late,loss,crash,pause).")
+            description = "Some of late,slow,loss,crash,pause,stop, or 'all' (default: as 'chaos:', else"
+                    + " late,loss,crash,pause).")
     private Optional<String> faults = Optional.empty();
 
     @Option(
@@ -88,7 +88,7 @@ final class ExploreCommand implements Callable<Integer> {
     private ReportOptions files = new ReportOptions();
 
     @Mixin
-    private FailureFiles failures = new FailureFiles(Shrinker.Goal.CAUSED_BY_FAULTS);
+    private FailureFiles failures = new FailureFiles();
 
     ExploreCommand(Console console) {
         this.console = console;

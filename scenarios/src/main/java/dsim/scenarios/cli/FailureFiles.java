@@ -36,12 +36,6 @@ final class FailureFiles {
     @Mixin
     private LiveReport live = new LiveReport();
 
-    private final Shrinker.Goal goal;
-
-    FailureFiles(Shrinker.Goal goal) {
-        this.goal = goal;
-    }
-
     /** Checks the options before the search. */
     void check(Console console, ParseResult reading) {
         live.check(console, reading);
@@ -60,7 +54,7 @@ final class FailureFiles {
 
     private Failing shrink(Console console, Failing first, Interruption interruption) {
         try (StatusLine line = new StatusLine(console, Duration.ofMillis(250))) {
-            return Shrinker.shrink(first, goal, interruption, interruption::isWanted, size -> {
+            return Shrinker.shrink(first, interruption, interruption::isWanted, size -> {
                 if (console.isWatched() && line.isDue()) {
                     line.show("shrinking seed " + first.result().scenario().seed() + ": " + size);
                 }

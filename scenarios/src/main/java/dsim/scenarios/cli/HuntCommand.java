@@ -11,8 +11,11 @@ import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.hunt.FaultWindow;
 import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
+import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.study.RunExecutor;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,18 +55,14 @@ final class HuntCommand implements Callable<Integer> {
             description = "Runs as many seeds as possible in this time and reports the failure rate.")
     private Optional<String> time = Optional.empty();
 
-    @Option(
-            names = "--faults",
-            paramLabel = "SPEC",
-            description =
-                    "Random faults: 'all', kinds such as crash,loss, or a value for 'chaos:' (default: the file's).")
-    private Optional<String> faults = Optional.empty();
+    @Mixin
+    private SearchOptions search = new SearchOptions();
 
     @Mixin
     private ManyRunsOptions options = new ManyRunsOptions();
 
     @Mixin
-    private FailureFiles failures = new FailureFiles(Shrinker.Goal.SMALLEST);
+    private FailureFiles failures = new FailureFiles();
 
     HuntCommand(Console console) {
         this.console = console;
@@ -71,16 +71,14 @@ final class HuntCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         options.check(console);
-        Overrides overrides = new Overrides(options.set(), Optional.of("1"), console.environment());
-        for (String spec : faults.stream().toList()) {
-            overrides = overrides.withSet("chaos=" + chaos(spec));
-        }
+        Overrides overrides = search.overrides(console, options.set());
         ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
         Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
+        ScenarioDraft draft = search.draft(reading);
         Hunt hunt = new Hunt(
-                reading.orThrow(),
+                draft.compile().orElseThrow(),
                 reading.definition().orElseThrow(),
                 range.firstSeed(),
                 range.seeds(),
@@ -96,13 +94,20 @@ final class HuntCommand implements Callable<Integer> {
                                 .isPresent();
                 result = hunt.run(runs, isOver, progress::step);
             }
+            Optional<String> difference = Repetition.difference(result, interruption);
+            Optional<String> miss = result.failures().isEmpty() && !interruption.isWanted()
+                    ? FaultWindow.miss(hunt.scenario(), interruption)
+                    : Optional.empty();
             Optional<FailureFiles.Written> failure = result.firstFailing()
+                    .filter(seed -> difference.isEmpty())
                     .map(seed -> failures.write(
                             console,
-                            Shrinker.explicit(reading.draft().orElseThrow(), seed, "hunt"),
+                            Shrinker.explicit(draft, seed, "hunt"),
                             "hunt-" + hunt.scenario().name() + "-" + seed,
                             interruption));
-            Document document = new HuntReport(result)
+            Document document = new HuntReport(
+                            result,
+                            Stream.concat(difference.stream(), miss.stream()).collect(ImmutableList.toImmutableList()))
                     .document(
                             failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
                             interruption.isWanted())
@@ -111,13 +116,5 @@ final class HuntCommand implements Callable<Integer> {
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
-    }
-
-    /** The value of {@code chaos:} for an argument of {@code --faults}. */
-    private static String chaos(String spec) {
-        if (spec.contains(":")) {
-            return spec.startsWith("{") ? spec : "{" + spec + "}";
-        }
-        return spec.equals("all") ? "{kinds: []}" : "{kinds: [" + spec + "]}";
     }
 }

@@ -1,10 +1,8 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.ScreenOptions;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.algorithm.AlgorithmProvider;
-import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.AlgorithmJars;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
@@ -12,6 +10,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.InternalErrors;
 import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ScreenOptions;
 import dsim.scenarios.cli.option.UsageMistake;
 import dsim.scenarios.cluster.ClusterException;
 import dsim.scenarios.python.process.Interpreter;
@@ -118,6 +117,7 @@ public final class Main {
                 .with("replay", () -> new ReplayCommand(console))
                 .with("hunt", () -> new HuntCommand(console))
                 .with("explore", () -> new ExploreCommand(console))
+                .with("grade", () -> new GradeCommand(console))
                 .with("diff", () -> new DiffCommand(console))
                 .with("export", () -> new ExportCommand(console))
                 .with("playground", () -> new PlaygroundCommand(console))

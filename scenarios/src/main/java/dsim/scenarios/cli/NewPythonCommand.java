@@ -24,17 +24,14 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class NewPythonCommand implements Callable<Integer> {
 
-    private static final ImmutableListMultimap<String, String> PROGRAMS = ImmutableListMultimap.of(
-            "bully",
-            "gcd.py",
-            "bully",
-            "bully.py",
-            "berkeley",
-            "master.py",
-            "berkeley",
-            "slave.py",
-            "subscriber",
-            "subscriber.py");
+    private static final ImmutableListMultimap<String, String> PROGRAMS =
+            ImmutableListMultimap.<String, String>builder()
+                    .putAll("bully", "gcd.py", "bully.py")
+                    .putAll("berkeley", "master.py", "slave.py")
+                    .put("subscriber", "subscriber.py")
+                    .put("mutex", "mutex.py")
+                    .putAll("store", "replica.py", "client.py")
+                    .build();
     private static final ImmutableList<String> SCENARIOS = ImmutableList.of("lab.yaml", "chaos.yaml");
 
     private final Console console;
@@ -42,7 +39,10 @@ final class NewPythonCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "Name of the new directory, such as my-lab.")
     private Path name = Path.of("");
 
-    @Option(names = "--example", paramLabel = "bully|berkeley|subscriber", description = "Which lab (default: bully).")
+    @Option(
+            names = "--example",
+            paramLabel = "LAB",
+            description = "bully, berkeley, subscriber, mutex or store (default: bully).")
     private String example = "bully";
 
     NewPythonCommand(Console console) {

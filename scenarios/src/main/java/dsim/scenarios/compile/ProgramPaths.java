@@ -68,8 +68,18 @@ public final class ProgramPaths {
     }
 
     /** Replaces all paths of a scenario. */
-    public static Tree.Mapping map(Tree.Mapping scenario, UnaryOperator<String> replacement) {
+    static Tree.Mapping map(Tree.Mapping scenario, UnaryOperator<String> replacement) {
         all(scenario).forEach(place -> place.set(replacement.apply(place.get())));
+        return scenario;
+    }
+
+    /** Removes what differs between users: where the programs and checkers are. */
+    public static Tree.Mapping withoutDirectories(Tree.Mapping scenario) {
+        all(scenario)
+                .forEach(place -> place.set(
+                        place.key.equals(FOLDER)
+                                ? "."
+                                : place.get().substring(place.get().lastIndexOf('/') + 1)));
         return scenario;
     }
 

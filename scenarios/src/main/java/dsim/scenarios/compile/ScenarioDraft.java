@@ -15,6 +15,7 @@ import dsim.scenarios.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -132,6 +133,11 @@ public final class ScenarioDraft {
                 .orElseThrow(() -> new IllegalArgumentException("no path: " + path))
                 .put(edited, yaml.isEmpty() ? Optional.empty() : Optional.of(value(yaml)), new Diagnostics());
         return new ScenarioDraft(edited, keys, compiler);
+    }
+
+    /** Replaces the paths of programs and checkers, so that the scenario can be saved in another directory. */
+    public ScenarioDraft withPaths(UnaryOperator<String> replacement) {
+        return new ScenarioDraft(ProgramPaths.map(tree.copy(), replacement), keys, compiler);
     }
 
     /** Parses a value that is written in one line. */

@@ -1,10 +1,10 @@
 package dsim.scenarios.explore;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Range;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -183,6 +183,11 @@ public final class ExplorationReport {
         }
         if (!hasAllNodes()) {
             lines.add("faults of other nodes and between them (chaos.nodes)");
+        }
+        if (bounds.has(Kind.CRASH) || bounds.has(Kind.STOP)) {
+            lines.add(
+                    "a crash in the middle of an input, such as between a send and a later persist: persist before you"
+                            + " send");
         }
         return lines.add(
                         "other draws of actors, targets and requests, other orders of simultaneous events (--seeds)",

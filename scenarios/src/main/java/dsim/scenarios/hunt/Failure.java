@@ -18,7 +18,8 @@ import java.util.Optional;
  * A failed check of a run. Two runs fail alike if the same check fails on the same subject.
  *
  * @param check its name
- * @param subject the node that it is about, and the type or place of an exception; if it is about none, the explanation without numbers
+ * @param subject the node that it is about, and the type or place of an exception; if it is about none, the explanation without numbers,
+ *     unless that quotes a program
  * @param role of that node at that moment, such as {@code leader}; else its group; empty if there is no node
  * @param atNanos when the check failed
  * @param explanation why
@@ -50,7 +51,7 @@ public record Failure(String check, String subject, String role, long atNanos, S
             return verdict.node().host() + " " + raised.place();
         }
         String node = verdict.node().equals(TraceEvent.noNode())
-                ? verdict.explanation().replaceAll("\\S*\\d\\S*", "#")
+                ? (verdict.isVerbatim() ? "" : verdict.explanation()).replaceAll("\\S*\\d\\S*", "#")
                 : verdict.node().host();
         return node
                 + result.thrown()

@@ -1,14 +1,14 @@
 package dsim.scenarios.hunt;
 
-import dsim.scenarios.run.RunReport;
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
 import java.util.Optional;
 
@@ -32,6 +32,10 @@ public final class FailureReport {
                 Facts.fact("check", failure.check()),
                 new Facts.Fact("at", "at", new Value.Time(failure.atNanos())),
                 Facts.fact("observed", failure.explanation())));
+        ImmutableList<String> variations = Variations.explained(smallest);
+        if (!variations.isEmpty()) {
+            sections.add(new Paragraphs("variations", "What varies in the failing scenario", variations));
+        }
         sections.add(new Listing(
                 "smallest",
                 "Smallest failing scenario: " + file,

@@ -11,9 +11,11 @@ import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.study.RunExecutor;
+import dsim.scenarios.study.RunWarnings;
 import dsim.scenarios.study.WorkerPool;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +34,8 @@ import java.util.stream.Stream;
  */
 public record Hunt(Scenario scenario, String definition, Seed firstSeed, long seeds, boolean isSearch) {
 
+    private static final int SAMPLES_MAX = 20;
+
     /**
      * What was found.
      *
@@ -39,13 +43,19 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
      * @param vacuous how many runs passed, but a fault had no effect
      * @param failures by the index of the seed, from 0
      * @param requests the client requests of all runs, by their outcomes
+     * @param untested how many vacuous runs had a check that saw nothing to judge
+     * @param warnings the most frequent ones of the runs
+     * @param samples the digests of a few seeds, the first failing one among them
      */
     public record Result(
             Hunt hunt,
             long runs,
             long vacuous,
             ImmutableSortedMap<Long, Failure> failures,
-            ImmutableMap<ClientRequest.Outcome, Long> requests) {
+            ImmutableMap<ClientRequest.Outcome, Long> requests,
+            long untested,
+            ImmutableList<String> warnings,
+            ImmutableMap<Seed, String> samples) {
 
         public Optional<Seed> firstFailing() {
             return failures.isEmpty() ? Optional.empty() : Optional.of(hunt.seed(failures.firstKey()));
@@ -58,7 +68,13 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
      * @param failed the first check that failed, if any
      * @param requests the numbers of client requests, in the order of their outcomes
      */
-    private record Run(Status outcome, ImmutableList<Failure> failed, ImmutableLongArray requests)
+    private record Run(
+            Status outcome,
+            ImmutableList<Failure> failed,
+            ImmutableLongArray requests,
+            boolean isUntested,
+            ImmutableList<String> warnings,
+            String digest)
             implements Serializable {
 
         static Run of(RunResult result) {
@@ -66,7 +82,11 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
                     result.outcome(),
                     Failure.of(result).stream().collect(ImmutableList.toImmutableList()),
                     ImmutableLongArray.copyOf(
-                            Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)));
+                            Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
+                    result.outcome() == Status.VACUOUS
+                            && result.verdicts().stream().anyMatch(verdict -> verdict.evaluated() == 0),
+                    result.warnings(),
+                    result.digest());
         }
     }
 
@@ -115,7 +135,20 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
                         List.of(ClientRequest.Outcome.values()),
                         outcome -> runs.headMap(end).values().stream()
                                 .mapToLong(run -> run.requests().get(outcome.ordinal()))
-                                .sum()));
+                                .sum()),
+                runs.headMap(end).values().stream().filter(Run::isUntested).count(),
+                RunWarnings.of(runs.headMap(end).values().stream().map(Run::warnings)),
+                samples(runs.headMap(end), failures));
+    }
+
+    /** Repeating them adds a twentieth to a hunt at most, apart from the first. */
+    private ImmutableMap<Seed, String> samples(SortedMap<Long, Run> runs, SortedMap<Long, Failure> failures) {
+        return Stream.concat(failures.keySet().stream().limit(1), runs.keySet().stream())
+                .distinct()
+                .limit(Math.min(SAMPLES_MAX, 1 + runs.size() / SAMPLES_MAX))
+                .collect(ImmutableMap.toImmutableMap(
+                        this::seed,
+                        index -> Objects.requireNonNull(runs.get(index)).digest()));
     }
 
     /** The next indexes. Batches grow at first, since the search may end soon. */

@@ -1,8 +1,8 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.document.Answer;
-import com.google.common.collect.ImmutableList;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -27,8 +27,11 @@ public final class HuntReport {
     private static final double PERCENT = 100;
 
     private final Hunt.Result result;
+    private final ImmutableList<String> doubts;
 
-    public HuntReport(Hunt.Result result) {
+    /** The doubts are warnings about the hunt as a whole. */
+    public HuntReport(Hunt.Result result, ImmutableList<String> doubts) {
+        this.doubts = doubts;
         this.result = result;
     }
 
@@ -59,11 +62,13 @@ public final class HuntReport {
         if (!result.failures().isEmpty()) {
             all.add(failures());
         }
+        List<String> warnings = new ArrayList<>(doubts);
         if (result.hunt().scenario().claims().isEmpty()) {
-            all.add(new Paragraphs(
-                    "warnings",
-                    "Warnings",
-                    ImmutableList.of("the scenario has no checks: only a node that throws an exception can fail")));
+            warnings.add("the scenario has no checks: only a node that throws an exception can fail");
+        }
+        warnings.addAll(result.warnings());
+        if (!warnings.isEmpty()) {
+            all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
         }
         if (result.vacuous() > 0) {
             all.add(new Paragraphs(
@@ -71,15 +76,19 @@ public final class HuntReport {
                     "Notes",
                     ImmutableList.of(Numbers.counted(result.vacuous(), "run")
                             + " passed, but a planned fault or all random ones had no effect"
-                            + (result.hunt().scenario().hasPrograms() ? ", or a watch rule matched no line" : ""))));
+                            + (result.warnings().isEmpty()
+                                    ? ""
+                                    : ", or a rule or check saw nothing (see the warnings)"))));
         }
-        all.add(Answer.of(result.runs() == 1 && !isInterrupted
-                        ? SeedList.range(result.hunt().firstSeed(), 1).hint()
-                        : "")
-                .showing(Iterables.toArray(Iterables.filter(all.build(), each -> !each.key().equals("warnings")), Section.class)));
+        all.add(Answer.of(
+                        result.runs() == 1 && !isInterrupted
+                                ? SeedList.range(result.hunt().firstSeed(), 1).hint()
+                                : "")
+                .showing(Iterables.toArray(
+                        Iterables.filter(all.build(), each -> !each.key().equals("warnings")), Section.class)));
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
-                result.failures().isEmpty() ? Status.PASS : Status.FAIL,
+                !result.failures().isEmpty() ? Status.FAIL : isUntested() ? Status.VACUOUS : Status.PASS,
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
                 all.addAll(failure).build());
     }
@@ -96,7 +105,9 @@ public final class HuntReport {
         String seeds = Numbers.counted(result.runs(), "seed")
                 + (isInterrupted ? ": " : " (" + SeedList.range(result.hunt().firstSeed(), result.runs()) + "): ");
         Proportion rate = new Proportion(failed, result.runs());
-        if (failed == 0) {
+        if (isUntested()) {
+            return seeds + "none failed, but in each a check had nothing to judge";
+        } else if (failed == 0) {
             return seeds + "all passed, failure rate below " + percent(rate.upperBound()) + " % (95 %)";
         }
         String passed =
@@ -106,6 +117,10 @@ public final class HuntReport {
                 : " (" + percent(rate.share()) + " %, 95 % CI " + percent(rate.low()) + " to " + percent(rate.high())
                         + " %)";
         return passed + interval + ", first: seed " + result.firstFailing().orElseThrow();
+    }
+
+    private boolean isUntested() {
+        return result.runs() > 0 && result.untested() == result.runs();
     }
 
     private static String percent(double share) {

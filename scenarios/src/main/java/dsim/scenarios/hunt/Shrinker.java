@@ -7,9 +7,9 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.fault.FaultReport;
-import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -17,6 +17,7 @@ import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
+import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,9 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Shrinks a scenario that fails: removes what the failure does not need. Random numbers are keyed by what they are for, so that a
@@ -60,8 +62,9 @@ public final class Shrinker {
      * @param draft as it is written
      * @param result of its run
      * @param failure that it was shrunk for
+     * @param plannedFaults how many faults, at the start of the list, the original had without those of its seed
      */
-    public record Failing(ScenarioDraft draft, RunResult result, Failure failure) {
+    public record Failing(ScenarioDraft draft, RunResult result, Failure failure, int plannedFaults) {
 
         /** The names of its nodes. */
         ImmutableList<String> nodes() {
@@ -77,19 +80,21 @@ public final class Shrinker {
         }
     }
 
-    /** Which smaller scenarios count, of those that fail alike. */
-    public enum Goal {
-        /** All. */
-        SMALLEST,
-        /** If the failure needs faults, those that need some too. Others may fail just because a node is missing. */
-        CAUSED_BY_FAULTS
+    /** A seed that has failed passes when it is run again. */
+    public static final class NotRepeatedException extends IllegalStateException {
+
+        private static final long serialVersionUID = 1;
+
+        private NotRepeatedException(Seed seed) {
+            super("the scenario does not fail again with seed " + seed + ": its nodes are not deterministic");
+        }
     }
 
     private final BooleanSupplier isOver;
     private final TraceSink events;
     private final Consumer<String> progress;
     private final Failure wanted;
-    private final boolean needsFaults;
+    private final Cause cause;
 
     /** The texts of the candidates that did not fail alike. Later rounds propose many of them again. */
     private final Set<String> rejected = new HashSet<>();
@@ -97,14 +102,13 @@ public final class Shrinker {
     private Failing best;
     private int runs;
 
-    private Shrinker(Failing first, Goal goal, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
+    private Shrinker(Failing first, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
         this.wanted = first.failure();
         this.best = first;
         this.events = events;
         this.isOver = isOver;
         this.progress = progress;
-        this.needsFaults = goal == Goal.CAUSED_BY_FAULTS
-                && !failsWithoutFaults(first.result().scenario());
+        this.cause = new Cause(first, events);
     }
 
     /**
@@ -123,9 +127,8 @@ public final class Shrinker {
         explicit = explicit.with(
                 "question", "Why does this scenario fail? Found by " + finder + " in " + scenario.name() + ".");
         RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
-        Failure failure = Failure.of(result)
-                .orElseThrow(() -> new IllegalStateException("the scenario does not fail with seed " + seed));
-        return new Failing(explicit, result, failure);
+        Failure failure = Failure.of(result).orElseThrow(() -> new NotRepeatedException(seed));
+        return new Failing(explicit, result, failure, draft.list(FAULTS).size());
     }
 
     /**
@@ -135,9 +138,8 @@ public final class Shrinker {
      * @param isOver whether to return what there is
      * @param progress receives the size of the scenario now and then
      */
-    public static Failing shrink(
-            Failing first, Goal goal, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
-        Shrinker shrinker = new Shrinker(first, goal, events, isOver, progress);
+    public static Failing shrink(Failing first, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
+        Shrinker shrinker = new Shrinker(first, events, isOver, progress);
         shrinker.shrink();
         return shrinker.best;
     }
@@ -148,12 +150,15 @@ public final class Shrinker {
         for (int round = 0; round < ROUNDS_MAX && !best.draft().text().equals(before); round++) {
             before = best.draft().text();
             stopAfter(2 * best.failure().atNanos());
+            Variations.shrink(() -> best, this::fails);
             minimize(FAULTS);
             nameNodes();
             weakenFaults();
-            removeNodes();
-            minimize(WORKLOAD);
-            nameClients();
+            if (mayRemoveParticipants()) {
+                removeNodes();
+                minimize(WORKLOAD);
+                nameClients();
+            }
             loseSingleMessages();
             delaySingleMessages();
         }
@@ -162,17 +167,15 @@ public final class Shrinker {
 
     /** Runs a candidate, and keeps it if it fails alike. */
     private boolean fails(ScenarioDraft candidate) {
-        boolean isSkipped = isOver.getAsBoolean() || rejected.contains(candidate.text());
-        Optional<Scenario> scenario = isSkipped ? Optional.empty() : candidate.compile();
-        if (scenario.isEmpty()) {
+        if (isOver.getAsBoolean() || rejected.contains(candidate.text())) {
             return false;
         }
         runs++;
-        RunResult result = ScenarioRun.of(scenario.get(), events);
-        Optional<Failure> same =
-                wanted.in(result).filter(failure -> !needsFaults || !failsWithoutFaults(scenario.get()));
-        same.ifPresentOrElse(
-                failure -> best = new Failing(candidate, result, failure), () -> rejected.add(candidate.text()));
+        Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events))
+                .flatMap(result ->
+                        wanted.in(result).map(failure -> new Failing(candidate, result, failure, best.plannedFaults())))
+                .filter(failing -> cause.isKeptBy(candidate));
+        same.ifPresentOrElse(failing -> best = failing, () -> rejected.add(candidate.text()));
         progress.accept(Numbers.counted(best.nodes().size(), "node") + ", "
                 + Numbers.counted(best.draft().list(FAULTS).size(), "fault") + ", "
                 + Numbers.counted(best.draft().list(WORKLOAD).size(), "action") + " after "
@@ -180,9 +183,13 @@ public final class Shrinker {
         return same.isPresent();
     }
 
-    private boolean failsWithoutFaults(Scenario scenario) {
-        return wanted.in(ScenarioRun.evaluate(scenario.withFaults(FaultSchedule.none()), events))
-                .isPresent();
+    /** The result of a draft; empty if it is invalid, or if a program or checker cannot cope with it. */
+    static Optional<RunResult> tried(ScenarioDraft draft, Function<Scenario, RunResult> run) {
+        try {
+            return draft.compile().map(run);
+        } catch (ProgramException e) {
+            return Optional.empty();
+        }
     }
 
     /** The other checks have no effect on the run. */
@@ -193,6 +200,9 @@ public final class Shrinker {
                 fails(best.draft().withList(EXPECT, ImmutableList.of(checks.get(i))));
                 return;
             }
+        }
+        if (!checks.isEmpty()) { // the failed check is one that every scenario has
+            fails(best.draft().withList(EXPECT, ImmutableList.of()));
         }
     }
 
@@ -233,21 +243,29 @@ public final class Shrinker {
     }
 
     /**
-     * The scenario does not say which nodes a program needs, and without them it fails for another reason. So the remaining
-     * programs have to work without the faults; if there are no faults, each group remains.
+     * The scenario does not say which nodes and input a program needs. Without a known cause, only a check that objects to what has
+     * happened, and not to what is missing, can do with less.
      */
+    private boolean mayRemoveParticipants() {
+        RunResult result = best.result();
+        List<ExpectationSpec> claims = result.scenario().claims();
+        return cause.isKnown()
+                || !result.scenario().hasPrograms()
+                || IntStream.range(0, claims.size())
+                        .filter(i -> result.verdicts().get(i).name().equals(wanted.check()))
+                        .mapToObj(claims::get)
+                        .anyMatch(claim ->
+                                claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History);
+    }
+
+    /** Without a known cause, each group of a scenario with programs remains. */
     private boolean failsWithFewerNodes(ScenarioDraft candidate) {
         Scenario before = best.result().scenario();
-        Predicate<Scenario> isComplete = calm -> before.faults().entries().isEmpty()
-                ? calm.groups().size() == before.groups().size()
-                : wanted.in(ScenarioRun.evaluate(calm, events)).isEmpty();
-        return (!before.hasPrograms()
-                        || candidate
-                                .withList(FAULTS, ImmutableList.of())
-                                .compile()
-                                .filter(isComplete)
-                                .isPresent())
-                && fails(candidate);
+        boolean isComplete = cause.isKnown()
+                || !before.hasPrograms()
+                || before.groups().stream()
+                        .allMatch(group -> candidate.get("nodes", group.name()).isPresent());
+        return isComplete && fails(candidate);
     }
 
     /** Replaces roles and random choices by the names of the nodes that a fault has affected. */

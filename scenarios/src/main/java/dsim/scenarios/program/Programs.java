@@ -16,6 +16,12 @@ import java.util.function.Function;
 /** The programs of one run. This is the only way from a run to a process. */
 public interface Programs extends AutoCloseable {
 
+    /** The check that every scenario with programs has. */
+    String NO_EXCEPTION = "no-exception";
+
+    /** The metric that counts the rules which have matched no line, if there are any. */
+    String UNMATCHED_RULES = "rules.unmatched";
+
     /** The support for a language, which {@link ServiceLoader} finds. */
     interface Provider {
 
@@ -26,15 +32,11 @@ public interface Programs extends AutoCloseable {
     /**
      * What the programs add to the result of their run.
      *
-     * @param isVacuous whether a rule has matched no line, so that checks may have passed for lack of facts
      * @param counts further metrics by name
      * @param fixed what no group has varied
      */
     record Findings(
-            boolean isVacuous,
-            ImmutableList<String> warnings,
-            ImmutableMap<String, Integer> counts,
-            ImmutableList<Variation> fixed) {}
+            ImmutableList<String> warnings, ImmutableMap<String, Integer> counts, ImmutableList<Variation> fixed) {}
 
     /**
      * Prepares the programs of a scenario.

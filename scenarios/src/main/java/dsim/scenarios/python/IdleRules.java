@@ -3,8 +3,9 @@ package dsim.scenarios.python;
 import com.google.common.collect.ImmutableList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
-/** The rules of {@code watch:} that have matched no line of their group in a run. */
+/** The rules of {@code watch:} that have matched no line in a run. */
 public final class IdleRules {
 
     private record Rule(String group, WatchRule rule) {}
@@ -16,13 +17,15 @@ public final class IdleRules {
         config.watch().forEach(rule -> idle.put(new Rule(group, rule), new NearestLines(rule.line(), 1)));
     }
 
-    void onLine(String group, WatchRule rule, String line, boolean matches) {
-        NearestLines nearest = idle.get(new Rule(group, rule));
-        if (matches) {
-            idle.remove(new Rule(group, rule));
-        } else if (nearest != null) {
-            nearest.offer(line);
-        }
+    /** Groups may share a list of rules of which each uses a part, such as readers and writers. */
+    void onMatch(String group, WatchRule rule, PythonConfig.Edition edition) {
+        idle.keySet()
+                .removeIf(each ->
+                        each.rule.equals(rule) && (each.group.equals(group) || edition != PythonConfig.Edition.FIRST));
+    }
+
+    void onMiss(String group, WatchRule rule, String line) {
+        Optional.ofNullable(idle.get(new Rule(group, rule))).ifPresent(nearest -> nearest.offer(line));
     }
 
     /** One for each rule. */

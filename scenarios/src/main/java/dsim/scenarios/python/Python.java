@@ -17,6 +17,7 @@ import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
 import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.Programs;
 import dsim.sim.socket.PayloadTransport;
 import dsim.trace.Payload;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class Python {
 
     /** The check that every scenario with programs has. */
     public static final CheckDefinition<PythonConfig> NO_EXCEPTION = new CheckDefinition<>(
-            "no-exception", "no thread of a program ends with an exception", (run, shared) -> noException(run));
+            Programs.NO_EXCEPTION, "no thread of a program ends with an exception", (run, shared) -> noException(run));
 
     private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
 

@@ -7,7 +7,6 @@ import dsim.actor.Observation;
 import dsim.check.Operation;
 import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
-import dsim.scenarios.python.WatchRule.Key;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -59,12 +58,12 @@ public final class Watch {
 
     /** A node with a rule for the leader takes part from its start. If no rule can tell that it leads, its number does. */
     public void onStart(int number) {
-        if (config.has(Key.LEADER)) {
+        if (config.has(WatchRule.Key.LEADER)) {
             facts.accept(new ProgramObservation.KnowsLeader(WatchRule.NONE));
             Template self = new Template(WatchRule.SELF);
-            if (!config.has(Key.ID)
+            if (!config.has(WatchRule.Key.ID)
                     && config.watch().stream()
-                            .noneMatch(rule -> self.equals(rule.values().get(Key.LEADER)))) {
+                            .noneMatch(rule -> self.equals(rule.values().get(WatchRule.Key.LEADER)))) {
                 facts.accept(new ProgramObservation.HasId(String.valueOf(number)));
             }
         }
@@ -72,10 +71,14 @@ public final class Watch {
 
     /** For each kind of fact, the first rule that matches counts. */
     public void onLine(String line) {
-        Set<Key> given = EnumSet.noneOf(Key.class);
+        Set<WatchRule.Key> given = EnumSet.noneOf(WatchRule.Key.class);
         for (WatchRule rule : config.watch()) {
-            ImmutableMap<Key, String> values = rule.read(line, config.edition(), expand);
-            idle.onLine(group, rule, line, !values.isEmpty());
+            ImmutableMap<WatchRule.Key, String> values = rule.read(line, config.edition(), expand);
+            if (values.isEmpty()) {
+                idle.onMiss(group, rule, line);
+            } else {
+                idle.onMatch(group, rule, config.edition());
+            }
             values.forEach((key, value) -> {
                 if (key.isFact() && given.add(key)) {
                     fact(key, value, values, Ascii.truncate(line, QUOTED, "..."))
@@ -85,9 +88,10 @@ public final class Watch {
         }
     }
 
-    private Optional<Observation> fact(Key fact, String value, Map<Key, String> details, String line) {
-        String key = details.getOrDefault(Key.KEY, "");
-        String op = details.getOrDefault(Key.OP, "");
+    private Optional<Observation> fact(
+            WatchRule.Key fact, String value, Map<WatchRule.Key, String> details, String line) {
+        String key = details.getOrDefault(WatchRule.Key.KEY, "");
+        String op = details.getOrDefault(WatchRule.Key.OP, "");
         return switch (fact) {
             case ID -> Optional.of(new ProgramObservation.HasId(value));
             case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
@@ -106,7 +110,7 @@ public final class Watch {
                 yield Optional.of(
                         value.equals(WatchRule.GET)
                                 ? new Operation.Read(operations, key)
-                                : put(key, details.getOrDefault(Key.VALUE, "")));
+                                : put(key, details.getOrDefault(WatchRule.Key.VALUE, "")));
             }
             case END -> Optional.ofNullable(open.remove(op)).map(id -> new Operation.Done(id, stored(value)));
             case KEY, VALUE, OP -> throw new AssertionError("no fact: " + fact);

@@ -82,7 +82,7 @@ final class ProgramRun implements TraceSink {
         ImmutableList<Verdict> verdicts = checked(result);
         Status outcome = !verdicts.stream().allMatch(Verdict::holds)
                 ? Status.FAIL
-                : findings.isVacuous() ? Status.VACUOUS : result.outcome();
+                : findings.counts().containsKey(Programs.UNMATCHED_RULES) ? Status.VACUOUS : result.outcome();
         SortedMap<String, Measured> metrics = new TreeMap<>(result.metrics());
         findings.counts()
                 .forEach((name, count) -> metrics.put(

@@ -7,8 +7,6 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.document.Value;
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import java.math.BigDecimal;
@@ -77,11 +75,9 @@ public record Results(ImmutableMap<Key, Object> values) {
 
     /** The results that the record of a run would have. */
     public static Results of(RunResult run) {
-        try {
-            return of(JsonReader.object(JsonPrinter.print(new RunReport(run).document())));
-        } catch (BrokenRecordException e) {
-            throw new AssertionError("a report is not valid JSON", e);
-        }
+        Map<Key, Object> values = of(JsonPrinter.object(new RunReport(run).document())).values;
+        return new Results(ImmutableMap.copyOf(Maps.transformValues(
+                values, value -> value instanceof Number number ? new BigDecimal(number.toString()) : value)));
     }
 
     /** The results among the fields of a record. */

@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.python.process.ProgramVersion;
 import dsim.scenarios.python.process.PythonRun;
 import dsim.scenarios.run.BrokenRecordException;
@@ -177,7 +178,7 @@ public final class Journal implements Closeable {
      *
      * @param point the {@linkplain #keyOf key} of the point
      */
-    Optional<RunSummary> find(String point, Seed seed) {
+    public Optional<RunSummary> find(String point, Seed seed) {
         return Optional.ofNullable(kept.get(name(point, seed)))
                 .filter(run -> !run.metrics().containsKey(PythonRun.UNHASHED));
     }
@@ -188,7 +189,7 @@ public final class Journal implements Closeable {
      * @param point the {@linkplain #keyOf key} of the point
      * @throws IOException if it cannot be written
      */
-    void keep(String point, RunSummary note) throws IOException {
+    public void keep(String point, RunSummary note) throws IOException {
         String name = name(point, note.seed());
         kept.put(name, note);
         append(StoredJournal.line(ImmutableMap.<String, Object>builder()
@@ -204,11 +205,16 @@ public final class Journal implements Closeable {
 
     /** The key of a point: a hash of everything that determines the results of its runs, except the seed. */
     static String keyOf(SweepPoint point) {
-        String programs = ProgramVersion.of(point.scenario())
+        return keyOf(point.scenario(), point.definition());
+    }
+
+    /** The key of the runs of a scenario with this text. */
+    public static String keyOf(Scenario scenario, String definition) {
+        String programs = ProgramVersion.of(scenario)
                 .map(version -> JsonPrinter.line(version.json()))
                 .orElse("");
         return Hashing.sha256()
-                .hashString(point.scenario().stop() + "\n" + point.definition() + programs, StandardCharsets.UTF_8)
+                .hashString(scenario.stop() + "\n" + definition + programs, StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, 32);
     }

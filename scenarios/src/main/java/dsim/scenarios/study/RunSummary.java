@@ -26,6 +26,7 @@ import java.util.OptionalDouble;
  * @param virtualNanos the virtual time at the end
  * @param failed the failed expectations
  * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
+ * @param warnings those about programs and about checks that saw no fact
  */
 public record RunSummary(
         Seed seed,
@@ -34,7 +35,8 @@ public record RunSummary(
         long events,
         long virtualNanos,
         ImmutableList<Failure> failed,
-        ImmutableSortedMap<String, Double> metrics)
+        ImmutableSortedMap<String, Double> metrics,
+        ImmutableList<String> warnings)
         implements Serializable {
 
     /**
@@ -45,7 +47,7 @@ public record RunSummary(
      */
     public record Failure(String check, String says) implements Serializable {}
 
-    static RunSummary of(RunResult result) {
+    public static RunSummary of(RunResult result) {
         ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
         result.metrics().forEach((name, measured) -> put(metrics, name, measured));
         return new RunSummary(
@@ -58,7 +60,14 @@ public record RunSummary(
                         .filter(verdict -> !verdict.holds())
                         .map(verdict -> new Failure(verdict.name(), RunReport.explanation(verdict)))
                         .collect(ImmutableList.toImmutableList()),
-                metrics.buildOrThrow());
+                metrics.buildOrThrow(),
+                result.warnings());
+    }
+
+    /** This summary of a run that has not passed, with another reason for that. */
+    public RunSummary failing(Failure reason) {
+        return new RunSummary(
+                seed, Status.FAIL, digest, events, virtualNanos, ImmutableList.of(reason), metrics, warnings);
     }
 
     private static void put(ImmutableSortedMap.Builder<String, Double> metrics, String name, Measured measured) {
@@ -93,6 +102,7 @@ public record RunSummary(
                                 .map(failure -> ImmutableMap.of("check", failure.check(), "says", failure.says()))
                                 .collect(ImmutableList.toImmutableList()))
                 .put("metrics", metrics)
+                .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
                 .buildOrThrow();
     }
 
@@ -122,7 +132,10 @@ public record RunSummary(
                     ((BigDecimal) field(json, "events")).longValueExact(),
                     ((BigDecimal) field(json, "virtualNanos")).longValueExact(),
                     failed.build(),
-                    metrics.buildOrThrow());
+                    metrics.buildOrThrow(),
+                    json.get("warnings") instanceof List<?> warnings
+                            ? warnings.stream().map(String.class::cast).collect(ImmutableList.toImmutableList())
+                            : ImmutableList.of());
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());
         }

@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimaps;
 import dsim.document.Column;
 import dsim.document.Command;
+import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.study.SweepReport.Run;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,9 +31,16 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                 .filter(run -> run.summary().outcome() != Status.PASS)
                 .toList();
         boolean isShown = outcome != Status.PASS;
-        return isShown && failures.size() > LISTED_MAX
-                ? List.of(each(failures, ""), grouped(failures))
-                : List.of(each(failures, isShown ? "Runs that did not pass" : ""));
+        List<Section> sections = new ArrayList<>(
+                isShown && failures.size() > LISTED_MAX
+                        ? List.of(each(failures, ""), grouped(failures))
+                        : List.of(each(failures, isShown ? "Runs that did not pass" : "")));
+        ImmutableList<String> warnings =
+                RunWarnings.of(runs.stream().map(run -> run.summary().warnings()));
+        if (!warnings.isEmpty()) {
+            sections.add(new Paragraphs("runWarnings", "Warnings", warnings));
+        }
+        return sections;
     }
 
     /** The first run that did not pass. */

@@ -59,7 +59,6 @@ class KnownBugsTest {
 
         Failing smallest = Shrinker.shrink(
                 Shrinker.explicit(buggy.draft().orElseThrow(), Seed.of(seed), "hunt"),
-                Shrinker.Goal.SMALLEST,
                 event -> {},
                 () -> false,
                 size -> {});

@@ -6,7 +6,6 @@ import dsim.reports.print.CsvPrinter;
 import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.PageProgram;
-import dsim.reports.print.TextPrinter;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import java.nio.file.Path;
@@ -105,6 +104,11 @@ public final class ReportOptions {
     /** Whether an HTML report is requested. */
     public boolean hasPage() {
         return html.isPresent();
+    }
+
+    /** The file of the HTML report, as it was given. */
+    public Optional<Path> page() {
+        return html;
     }
 
     /** Whether a file is requested. */

@@ -2,7 +2,6 @@ package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dsim.document.Column;
@@ -18,6 +17,7 @@ import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ProgramPaths;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
@@ -26,11 +26,15 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
+import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.TreeDifference;
+import dsim.scenarios.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,8 +42,6 @@ import java.util.stream.Stream;
 
 /** Verifies submitted records against an assigned scenario. Only the seed may differ. */
 public final class Submissions {
-
-    private static final String SEED = "seed: ";
 
     private final Console console;
     private final String expected;
@@ -153,7 +155,9 @@ public final class Submissions {
         String seed = "";
         try {
             StoredRecord stored = RecordedRun.open(console, record);
-            seed = line(String.valueOf(stored.fields().get("definition")), SEED).replace("\"", "");
+            seed = tree(String.valueOf(stored.fields().get("definition")))
+                    .flatMap(definition -> definition.text("seed"))
+                    .orElse("");
             return new Row(record.toString(), seed, check(record, stored, name, seed));
         } catch (BrokenRecordException | UsageException e) {
             return new Row(record.toString(), seed, Finding.rejected(String.valueOf(e.getMessage())));
@@ -206,42 +210,36 @@ public final class Submissions {
                         ", ", "", again.outcome() == Status.VACUOUS ? RunReport.withoutEffect(again.scenario()) : "")));
     }
 
-    /** The first line in which the recorded scenario is not the assigned one. Releases may word a shipped one differently. */
+    /** The first value in which the recorded scenario is not the assigned one. Releases may word a shipped one differently. */
     private Optional<String> otherScenario(RecordedRun run, String seed) {
         boolean isOtherEdition = console.algorithms().scenarios().has(expected)
                 && !run.record().plan().version().equals(BuildVersion.number());
-        List<String> lines = lines(run.reading(), !isOtherEdition);
-        List<String> wanted = lines(read(Optional.of(seed)), !isOtherEdition);
-        for (int i = 0; i < Math.max(lines.size(), wanted.size()); i++) {
-            String line = Iterables.get(lines, i, "");
-            String other = Iterables.get(wanted, i, "");
-            if (!Objects.equals(line, other)) {
-                return Optional.of("another scenario: '" + line + "' instead of '" + other + "'"
+        Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition);
+        return wanted.map(tree -> TreeDifference.first(
+                        compared(run.reading(), !isOtherEdition).orElseThrow(), tree))
+                .orElse(Optional.of("the seed '" + seed + "' is invalid"))
+                .map(difference -> "another scenario: " + difference
                         + (isOtherEdition
                                 ? "; compare the one shipped with "
                                         + run.stored().origin()
                                 : ""));
+    }
+
+    /** A scenario without what may differ between users and releases. */
+    private static Optional<Tree.Mapping> compared(ParseResult scenario, boolean withProse) {
+        return scenario.definition().flatMap(Submissions::tree).map(tree -> {
+            if (!withProse) {
+                tree.remove("question");
+                tree.remove("expected");
             }
-        }
-        return Optional.empty();
+            tree.mappingsIn("nodes").values().forEach(group -> group.remove("edition"));
+            return ProgramPaths.withoutDirectories(tree);
+        });
     }
 
-    private static List<String> lines(ParseResult scenario, boolean withProse) {
-        return scenario.definition()
-                .orElse("")
-                .lines()
-                .filter(line -> withProse || !(line.startsWith("question: ") || line.startsWith("expected: ")))
-                .filter(line -> !line.startsWith("    folder: ")) // where the programs are differs between users
-                .map(String::strip)
-                .toList();
-    }
-
-    private static String line(String definition, String key) {
-        return definition
-                .lines()
-                .filter(line -> line.startsWith(key))
-                .map(line -> line.substring(key.length()))
-                .findFirst()
-                .orElse("");
+    private static Optional<Tree.Mapping> tree(String definition) {
+        return YamlText.read(Source.file("definition", definition), new Diagnostics())
+                .filter(Tree.Mapping.class::isInstance)
+                .map(Tree.Mapping.class::cast);
     }
 }

@@ -34,7 +34,7 @@ record CheckerProcess(Checker<?> checker, Path directory) {
     /**
      * Calls the checker, and removes the directory.
      *
-     * @param disks for each node, its {@code disk} and {@code cwd}
+     * @param disks for each node, where its files and its working directory are
      * @return its objection, if it has one
      * @throws ProgramException if it raises another exception than {@code AssertionError}, or does not end
      */

@@ -2,6 +2,7 @@ package dsim.scenarios.python.process;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Group;
@@ -93,9 +94,9 @@ public final class PythonPrograms implements Programs {
                     + ", of which records have no hash: 'sweep' reuses no run, and 'replay' cannot name an edit");
         }
         return new Findings(
-                !idle.isEmpty(),
                 warnings.build(),
-                count > 0 ? ImmutableMap.of(PythonRun.UNHASHED, count) : ImmutableMap.of(),
+                ImmutableMap.copyOf(Maps.filterValues(
+                        ImmutableMap.of(PythonRun.UNHASHED, count, UNMATCHED_RULES, idle.size()), each -> each > 0)),
                 Stream.of(Variation.values())
                         .filter(variation ->
                                 nodes.stream().noneMatch(node -> node.config().varies(variation)))

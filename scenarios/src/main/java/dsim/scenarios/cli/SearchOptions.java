@@ -1,0 +1,46 @@
+package dsim.scenarios.cli;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.hunt.Variations;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that say what the seeds of a hunt draw. */
+final class SearchOptions {
+
+    @Option(
+            names = "--faults",
+            paramLabel = "SPEC",
+            description =
+                    "Random faults: 'all', kinds such as crash,loss, or a value for 'chaos:' (default: the file's).")
+    private Optional<String> faults = Optional.empty();
+
+    @Option(
+            names = "--no-variations",
+            description = "Does not vary the thread switches, TCP writes and hash() of programs.")
+    private boolean noVariations;
+
+    /** The overrides of the scenario, with the arguments of {@code --set}. */
+    Overrides overrides(Console console, List<String> set) {
+        Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.of("1"), console.environment());
+        return faults.map(spec -> overrides.withSet("chaos=" + chaos(spec))).orElse(overrides);
+    }
+
+    /** The value of {@code chaos:} for an argument of {@code --faults}. */
+    private static String chaos(String spec) {
+        if (spec.contains(":")) {
+            return spec.startsWith("{") ? spec : "{" + spec + "}";
+        }
+        return spec.equals("all") ? "{kinds: []}" : "{kinds: [" + spec + "]}";
+    }
+
+    /** The scenario to search. */
+    ScenarioDraft draft(ParseResult reading) {
+        return noVariations ? reading.draft().orElseThrow() : Variations.drawn(reading);
+    }
+}

@@ -1,0 +1,132 @@
+package dsim.scenarios.cli;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.document.Command;
+import dsim.document.Section;
+import dsim.document.SpaceTime;
+import dsim.random.Seed;
+import dsim.reports.print.HtmlPrinter;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.option.ResultFile;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.grade.GradeReport;
+import dsim.scenarios.grade.Mark;
+import dsim.scenarios.hunt.FailureReport;
+import dsim.scenarios.hunt.Shrinker;
+import dsim.sim.socket.ProgramException;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** The page of each student, and the failing scenario that it shows, beside the page of the class: {@code marks-ada.html}. */
+final class StudentPages {
+
+    /** How long the failure of one student is shrunk. Each smaller scenario may run into a timeout. */
+    private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
+
+    /** The content of files, by their paths. */
+    record Page(ImmutableMap<Path, String> files) {}
+
+    private final Console console;
+    private final Path ofClass;
+    private final GradeReport report;
+    private final Interruption interruption;
+
+    StudentPages(Console console, Path ofClass, GradeReport report, Interruption interruption) {
+        this.console = console;
+        this.ofClass = ofClass;
+        this.report = report;
+        this.interruption = interruption;
+    }
+
+    /** Shrinks the first failure of a student. Thread safe. */
+    Page of(Mark mark) {
+        String name = String.valueOf(ofClass.getFileName()).replaceFirst("\\.[^.]*$", "") + "-"
+                + mark.submission().student().replace(File.separatorChar, '-');
+        Path scenario = ofClass.resolveSibling(name + ".yaml");
+        ImmutableMap.Builder<Path, String> files = ImmutableMap.builder();
+        List<Section> sections = new ArrayList<>();
+        Optional<ScenarioDraft> draft = Optional.empty();
+        if (!mark.hasPassed() && mark.submission().lack().isEmpty()) {
+            Optional<Shrinker.Failing> smallest = smallest(mark);
+            draft = Optional.of(smallest.map(Shrinker.Failing::draft)
+                    .orElseGet(() -> mark.submission()
+                            .draft()
+                            .with("scenario", "")
+                            .with("seed", telling(mark).toString())));
+            smallest.ifPresent(failing -> sections.addAll(sections(failing, scenario)));
+        }
+        draft.ifPresent(
+                failing -> files.put(scenario, failing.withPaths(this::fromPage).text()));
+        List<Command> next = draft.map(any -> console.call().with("run", scenario.toString(), "--narrate")).stream()
+                .toList();
+        files.put(
+                ofClass.resolveSibling(name + ".html"),
+                HtmlPrinter.print(report.ofStudent(mark, sections).withNext(next)));
+        return new Page(files.buildOrThrow());
+    }
+
+    /** The seed that shows best why a student has failed. */
+    private Seed telling(Mark mark) {
+        return switch (mark.kind()) {
+            case NO_RESULT -> report.seeds().get(mark.runs().size());
+            case ENDLESS, DID_NOT_START -> report.seeds().get(mark.runs().size() - 1);
+            default ->
+                mark.failedRuns().stream()
+                        .findFirst()
+                        .orElse(mark.runs().get(0))
+                        .seed();
+        };
+    }
+
+    /** Empty unless a check has failed, and fails again. */
+    private Optional<Shrinker.Failing> smallest(Mark mark) {
+        if (mark.kind() != Mark.Kind.FAILED_CHECK) {
+            return Optional.empty();
+        }
+        long begun = console.clock().read();
+        BooleanSupplier isOver =
+                () -> interruption.isWanted() || console.clock().read() - begun > SHRINKING_MAX.toNanos();
+        try {
+            return Optional.of(Shrinker.shrink(
+                    Shrinker.explicit(mark.submission().draft(), telling(mark), "grade"),
+                    interruption,
+                    isOver,
+                    size -> {}));
+        } catch (Shrinker.NotRepeatedException | ProgramException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Section> sections(Shrinker.Failing failing, Path scenario) {
+        List<Section> sections =
+                new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty()));
+        sections.removeIf(section -> section.key().equals("test"));
+        DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
+                .filter(SpaceTime.class::isInstance)
+                .forEach(sections::add);
+        return sections;
+    }
+
+    private String fromPage(String path) {
+        Path directory = console.directory()
+                .resolve(ofClass)
+                .toAbsolutePath()
+                .normalize()
+                .resolveSibling("");
+        String relative = directory
+                .relativize(console.directory().resolve(path).toAbsolutePath().normalize())
+                .toString();
+        return relative.isEmpty() ? "." : relative;
+    }
+
+    void write(Page page) {
+        page.files().forEach((path, content) -> ResultFile.at(console, path).write(content));
+    }
+}

@@ -1,0 +1,72 @@
+package dsim.scenarios.hunt;
+
+import dsim.check.Verdict;
+import dsim.random.Seed;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.EventText;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Repeats some runs of a hunt, to notice code that is not deterministic. */
+public final class Repetition {
+
+    private static final int EVENTS_MAX = 100_000;
+
+    private Repetition() {}
+
+    /**
+     * A warning, if a seed gives other events than it gave before.
+     *
+     * @param events may stop a run
+     */
+    public static Optional<String> difference(Hunt.Result result, TraceSink events) {
+        for (Map.Entry<Seed, String> sample : result.samples().entrySet()) {
+            Scenario scenario = result.hunt().scenario().withSeed(sample.getKey());
+            RunResult again = ScenarioRun.evaluate(scenario, events);
+            if (again.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals)) {
+                return Optional.empty();
+            } else if (!again.digest().equals(sample.getValue())) {
+                return Optional.of("the " + (scenario.hasPrograms() ? "program" : "algorithm")
+                        + " is not deterministic: two runs of seed " + sample.getKey() + " differ"
+                        + place(scenario)
+                        + ". So a failure can be neither repeated nor shrunk. The usual causes are "
+                        + (scenario.hasPrograms()
+                                ? "native code with random numbers, clocks or threads of its own, and files"
+                                        + " that change"
+                                : "java.util.Random, a real clock, a static field, and the order of a HashSet"
+                                        + " or HashMap whose keys have no hashCode of their own; use the random"
+                                        + " numbers and the clock of the Context"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Where two further runs first differ. */
+    private static String place(Scenario scenario) {
+        List<String> first = eventsOf(scenario);
+        List<String> second = eventsOf(scenario);
+        return IntStream.range(0, Math.min(first.size(), second.size()))
+                .filter(i -> !first.get(i).equals(second.get(i)))
+                .mapToObj(i -> ", first in event " + (i + 1) + " (" + first.get(i) + "; the other time, "
+                        + second.get(i) + ")")
+                .findFirst()
+                .orElse("");
+    }
+
+    private static List<String> eventsOf(Scenario scenario) {
+        List<String> events = new ArrayList<>();
+        ScenarioRun.evaluate(scenario, event -> {
+            if (events.size() < EVENTS_MAX) {
+                events.add("at " + RunReport.time(event.timeNanos()) + " " + EventText.words(event));
+            }
+        });
+        return events;
+    }
+}

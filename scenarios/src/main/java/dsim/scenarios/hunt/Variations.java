@@ -1,0 +1,165 @@
+package dsim.scenarios.hunt;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.Variation;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lets the seed vary what a scenario leaves open about its programs, and finds the part of it that a failure needs. */
+public final class Variations {
+
+    private static final ImmutableList<String> KINDS_OF_WRITES = ImmutableList.of("merged", "split");
+
+    /** A key of a group. */
+    record Setting(String group, Variation variation) {
+
+        Optional<Tree> in(ScenarioDraft draft) {
+            return draft.get("nodes", group, variation.key());
+        }
+
+        ScenarioDraft set(ScenarioDraft draft, String yaml) {
+            return draft.with("nodes." + group + "." + variation.key(), yaml);
+        }
+
+        boolean isDrawn(ScenarioDraft draft) {
+            return in(draft).map(FlowText::of).equals(Optional.of(variation.drawn()));
+        }
+    }
+
+    private Variations() {}
+
+    private static List<Setting> settings(Scenario scenario) {
+        return scenario.groups().stream()
+                .filter(Group::runsPrograms)
+                .flatMap(group -> Stream.of(Variation.values()).map(each -> new Setting(group.name(), each)))
+                .toList();
+    }
+
+    /** The scenario with each variation left to the seed, except where a group has the key already. */
+    public static ScenarioDraft drawn(ParseResult reading) {
+        ScenarioDraft draft = reading.draft().orElseThrow();
+        for (Setting setting : settings(reading.orThrow())) {
+            if (setting.in(draft).isEmpty()) {
+                draft = setting.set(draft, setting.variation.drawn());
+            }
+        }
+        return draft;
+    }
+
+    /** The draft of a scenario without any variation. */
+    static ScenarioDraft without(ScenarioDraft draft, Scenario scenario) {
+        return without(draft, settings(scenario));
+    }
+
+    private static ScenarioDraft without(ScenarioDraft draft, Collection<Setting> settings) {
+        ScenarioDraft plain = draft;
+        for (Setting setting : settings) {
+            plain = setting.in(plain).isPresent() ? setting.set(plain, "") : plain;
+        }
+        return plain;
+    }
+
+    /**
+     * Removes the variations that a failure does not need, and makes the others specific.
+     *
+     * @param best the smallest failing scenario so far
+     * @param fails tries a smaller one
+     */
+    static void shrink(Supplier<Shrinker.Failing> best, Predicate<ScenarioDraft> fails) {
+        ScenarioDraft all = best.get().draft();
+        List<Setting> given = settings(best.get().result().scenario()).stream()
+                .filter(each -> each.in(all).isPresent())
+                .toList();
+        ImmutableList<Setting> needed = Minimizer.minimal(
+                given,
+                left -> fails.test(without(
+                        all, given.stream().filter(each -> !left.contains(each)).toList())));
+        for (Setting setting : needed) {
+            ScenarioDraft draft = best.get().draft();
+            if (setting.variation == Variation.WRITES && setting.isDrawn(draft)) {
+                for (String kind : KINDS_OF_WRITES) {
+                    if (fails.test(setting.set(draft, kind))) {
+                        break;
+                    }
+                }
+            } else if (setting.variation == Variation.SWITCHES) {
+                Predicate<ImmutableList<String>> areEnough =
+                        some -> !some.isEmpty() && fails.test(setting.set(draft, onlyAt(some)));
+                ImmutableList<String> lines = switchLines(best.get(), setting.group);
+                if (areEnough.test(lines)) {
+                    Minimizer.minimal(lines, areEnough);
+                }
+            }
+        }
+    }
+
+    private static String onlyAt(List<String> lines) {
+        return lines.stream()
+                .map(line -> FlowText.scalar(line, true))
+                .collect(Collectors.joining(", ", "{at: [", "]}"));
+    }
+
+    /** The lines at which threads of a group were stopped before the failure. */
+    private static ImmutableList<String> switchLines(Shrinker.Failing failing, String group) {
+        Scenario scenario = failing.result().scenario();
+        List<Address> nodes = scenario.groups().stream()
+                .filter(each -> each.name().equals(group))
+                .flatMap(each -> each.addresses().stream())
+                .toList();
+        Set<String> lines = new LinkedHashSet<>();
+        ScenarioRun.evaluate(scenario, event -> {
+            if (event.subject() instanceof ProgramObservation.Preempted preempted
+                    && nodes.contains(event.node())
+                    && event.timeNanos() <= failing.failure().atNanos()) {
+                lines.add(preempted.place());
+            }
+        });
+        return ImmutableList.copyOf(lines);
+    }
+
+    /** What the variations of a failing scenario mean, one sentence each. */
+    static ImmutableList<String> explained(Shrinker.Failing failing) {
+        return settings(failing.result().scenario()).stream()
+                .flatMap(setting -> setting.in(failing.draft()).flatMap(value -> explained(setting, value)).stream())
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private static Optional<String> explained(Setting setting, Tree value) {
+        String group = "group " + setting.group;
+        if (value instanceof Tree.Mapping lines) {
+            return lines.value("at")
+                    .map(at -> "In " + group + ", another thread runs at "
+                            + ((Tree.Listing) at)
+                                    .items().stream()
+                                            .map(line -> ((Tree.Leaf) line).text())
+                                            .collect(Collectors.joining(", "))
+                            + ".");
+        }
+        String rest = ". TCP carries bytes, not messages; 'writes: whole' in the group turns this off.";
+        return switch (FlowText.of(value)) {
+            case "anywhere" -> Optional.of("In " + group + ", threads switch at lines that the seed draws.");
+            case "own" ->
+                Optional.of("In " + group + ", hash() of a string and the order of sets differ between processes.");
+            case "merged" -> Optional.of("Two writes of " + group + " arrive in one recv" + rest);
+            case "split" -> Optional.of("A write of " + group + " arrives in two parts" + rest);
+            case "random" -> Optional.of("The seed draws whether writes of " + group + " merge or split" + rest);
+            default -> Optional.empty();
+        };
+    }
+}
