@@ -34,7 +34,8 @@ class PropertyTest {
         emit(agreement, A, TraceEvent.Kind.CRASH);
         emit(agreement, A, new Property.Decided("1", "z", "chose z"));
 
-        assertEquals("a decided x for 1 at 1.000 s, but a decided z for 1 at 4.000 s ('chose z')", agreement.explanation());
+        assertEquals(
+                "a decided x for 1 at 1.000 s, but a decided z for 1 at 4.000 s ('chose z')", agreement.explanation());
     }
 
     @Test
@@ -80,8 +81,12 @@ class PropertyTest {
                 emit(order, Address.of("n" + node, 1), new Property.Delivered("m" + message));
             }
 
-            boolean isSame = logs.stream().allMatch(one -> logs.stream().allMatch(other ->
-                    one.stream().filter(other::contains).toList().equals(other.stream().filter(one::contains).toList())));
+            boolean isSame = logs.stream()
+                    .allMatch(one -> logs.stream()
+                            .allMatch(other -> one.stream()
+                                    .filter(other::contains)
+                                    .toList()
+                                    .equals(other.stream().filter(one::contains).toList())));
             assertEquals(isSame, order.holds(), "seed " + seed);
         }
     }

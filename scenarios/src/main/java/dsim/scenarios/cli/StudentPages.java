@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableMap;
+import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
@@ -107,7 +108,7 @@ final class StudentPages {
     private static List<Section> sections(Shrinker.Failing failing, Path scenario) {
         List<Section> sections =
                 new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty()));
-        sections.removeIf(section -> section.key().equals("test"));
+        sections.removeIf(section -> section.key().equals("test") || section instanceof Answer);
         DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
                 .filter(SpaceTime.class::isInstance)
                 .forEach(sections::add);

@@ -34,7 +34,8 @@ public final class FailureReport {
                 Facts.fact("observed", failure.explanation())));
         ImmutableList<String> variations = Variations.explained(smallest);
         if (!variations.isEmpty()) {
-            sections.add(new Paragraphs("variations", "What varies in the failing scenario", variations));
+            Section varying = new Paragraphs("variations", "What varies in the failing scenario", variations);
+            sections.add(varying, Answer.of().showing(varying));
         }
         sections.add(new Listing(
                 "smallest",

@@ -6,18 +6,18 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
-/** Repeats some runs of a hunt, to notice code that is not deterministic. */
+/** Repeats runs, to notice code that is not deterministic. */
 public final class Repetition {
 
-    private static final int EVENTS_MAX = 100_000;
+    private static final int EVENTS_MAX = 200_000;
 
     private Repetition() {}
 
@@ -34,9 +34,11 @@ public final class Repetition {
                 return Optional.empty();
             } else if (!again.digest().equals(sample.getValue())) {
                 return Optional.of("the " + (scenario.hasPrograms() ? "program" : "algorithm")
-                        + " is not deterministic: two runs of seed " + sample.getKey() + " differ"
-                        + place(scenario)
-                        + ". So a failure can be neither repeated nor shrunk. The usual causes are "
+                        + " is not deterministic: two runs of seed " + sample.getKey()
+                        + " differ, so a failure can be neither repeated nor shrunk. "
+                        + firstDifference(scenario)
+                                .map(sentence -> sentence + " ")
+                                .orElse("") + "The usual causes are "
                         + (scenario.hasPrograms()
                                 ? "native code with random numbers, clocks or threads of its own, and files"
                                         + " that change"
@@ -48,24 +50,26 @@ public final class Repetition {
         return Optional.empty();
     }
 
-    /** Where two further runs first differ. */
-    private static String place(Scenario scenario) {
-        List<String> first = eventsOf(scenario);
-        List<String> second = eventsOf(scenario);
-        return IntStream.range(0, Math.min(first.size(), second.size()))
-                .filter(i -> !first.get(i).equals(second.get(i)))
-                .mapToObj(i -> ", first in event " + (i + 1) + " (" + first.get(i) + "; the other time, "
-                        + second.get(i) + ")")
-                .findFirst()
-                .orElse("");
+    /** The first difference in a sentence; empty if the first {@value #EVENTS_MAX} events of both runs read the same. */
+    public static Optional<String> firstDifference(Scenario scenario) {
+        List<String> first = events(scenario);
+        List<String> second = events(scenario);
+        for (int i = 0; i < Math.min(first.size(), second.size()); i++) {
+            if (!first.get(i).equals(second.get(i))) {
+                return Optional.of("Two further runs first differ in event " + (i + 1) + ". In one, " + first.get(i)
+                        + "; in the other, " + second.get(i) + ".");
+            }
+        }
+        return Optional.empty();
     }
 
-    private static List<String> eventsOf(Scenario scenario) {
+    private static List<String> events(Scenario scenario) {
         List<String> events = new ArrayList<>();
         ScenarioRun.evaluate(scenario, event -> {
-            if (events.size() < EVENTS_MAX) {
-                events.add("at " + RunReport.time(event.timeNanos()) + " " + EventText.words(event));
+            if (events.size() == EVENTS_MAX) {
+                throw new RunStoppedException("enough events");
             }
+            events.add(EventText.words(event) + " at " + RunReport.time(event.timeNanos()));
         });
         return events;
     }

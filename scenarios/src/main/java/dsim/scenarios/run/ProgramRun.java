@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.Verdict;
+import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
@@ -96,10 +97,11 @@ final class ProgramRun implements TraceSink {
         ImmutableList.Builder<Section> sections =
                 ImmutableList.<Section>builder().addAll(result.sections());
         if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
-            sections.add(new Paragraphs(
+            Section line = new Paragraphs(
                     "notVaried",
                     "Not varied",
-                    ImmutableList.of(Variation.nouns(findings.fixed()) + "; 'hunt' varies them")));
+                    ImmutableList.of(Variation.nouns(findings.fixed()) + "; 'hunt' varies them"));
+            sections.add(line, Answer.of().showing(line));
         }
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
         traffic.warning(result.scenario()).ifPresent(warnings::add);

@@ -28,14 +28,16 @@ class PythonVerdictsIT {
         lab.run(nodes + "expect: [{always: agreement}]").assertSays(1, "('chose v1')", "('chose v2')");
         lab.run(nodes + "expect: [{always: same-order}]").assertSays(5, "no delivered message was seen");
         lab.run(nodes + "expect: [{eventually: agreement}]").assertSays(2, "write 'always'");
-        lab.run(nodes + "expect: [{finally: {prints: chose v1, each: p}}]").assertSays(1, "p2 printed no such line; nearest: 'chose v2'");
+        lab.run(nodes + "expect: [{finally: {prints: chose v1, each: p}}]")
+                .assertSays(1, "p2 printed no such line; nearest: 'chose v2'");
         lab.run(nodes + "expect: [{finally: {prints: chose, times: 2}}]").assertSays(0, "Not varied");
     }
 
     @Test
     void giveACheckerLinesFaultsAndFiles() throws IOException {
         lab.write("a.py", "open('log.txt', 'w', buffering=1).write('kept\\n'); time.sleep(9)");
-        String scenario = "nodes: {a: {python: a.py}}\nfaults: [{at: 2s, crash: a}]\nexpect: [{finally: {checker: c.py}}]";
+        String scenario =
+                "nodes: {a: {python: a.py}}\nfaults: [{at: 2s, crash: a}]\nexpect: [{finally: {checker: c.py}}]";
 
         lab.write("c.py", "def check(run): assert False, (run.lines[0].text, run.faults[0].time, run.files('a'))");
         lab.run(scenario).assertSays(1, "('kept', 2.0, {'log.txt': 'kept\\n'})");
@@ -50,19 +52,19 @@ class PythonVerdictsIT {
     @Test
     void nameTheLineOfARaceAndAcceptALock() throws IOException {
         String program = """
-                import contextlib
-                lock, seats = GUARD, [1]
-                def book():
-                    for _ in range(5):
-                        time.sleep(1)
-                        with lock:
-                            if len(seats):
-                                seats.pop()
-                        time.sleep(1)
-                        seats[:] = [1]
-                threading.Thread(target=book).start()
-                book()
-                """;
+            import contextlib
+            lock, seats = GUARD, [1]
+            def book():
+                for _ in range(5):
+                    time.sleep(1)
+                    with lock:
+                        if len(seats):
+                            seats.pop()
+                    time.sleep(1)
+                    seats[:] = [1]
+            threading.Thread(target=book).start()
+            book()
+            """;
         lab.write("s.yaml", "stop: {at: 20s}\nnodes: {a: {python: a.py}}");
 
         lab.write("a.py", program.replace("GUARD", "contextlib.nullcontext()"));
@@ -74,8 +76,10 @@ class PythonVerdictsIT {
 
     @Test
     void gradeEachStudentAloneAndResume() throws IOException {
-        lab.write("s.yaml", "stop: {at: 2s}\nexpect: [{always: agreement}]\n"
-                + "nodes: {p: {python: 'a.py {n}', count: 2, watch: [{line: 'chose (.+)', decide: $1}]}}");
+        lab.write(
+                "s.yaml",
+                "stop: {at: 2s}\nexpect: [{always: agreement}]\n"
+                        + "nodes: {p: {python: 'a.py {n}', count: 2, watch: [{line: 'chose (.+)', decide: $1}]}}");
         lab.write("ada/a.py", "print('chose 1')");
         lab.write("bob/a.py", "print('chose', sys.argv[1])");
         lab.write("cid/lab.py", "print('chose 1')");
@@ -84,9 +88,18 @@ class PythonVerdictsIT {
         lab.write("fay/a.py", "while True: print('x' * 1000)");
         String grade = "grade s.yaml ada bob cid dan eve fay --seeds 1..2";
 
-        lab.dsim(grade).assertSays(1, "ada passed", "bob FAILED always agreement (2 of 2 seeds)",
-                "a.py is missing; the folder has lab.py", "dan FAILED did not start", "SyntaxError", "eve FAILED other wording",
-                "nearest: 'picked 1'", "fay FAILED endless loop", "1 of 6 students passed");
+        lab.dsim(grade)
+                .assertSays(
+                        1,
+                        "ada passed",
+                        "bob FAILED always agreement (2 of 2 seeds)",
+                        "a.py is missing; the folder has lab.py",
+                        "dan FAILED did not start",
+                        "SyntaxError",
+                        "eve FAILED other wording",
+                        "nearest: 'picked 1'",
+                        "fay FAILED endless loop",
+                        "1 of 6 students passed");
         Files.createDirectory(lab.directory().resolve("out"));
         lab.dsim(grade + " --html out/marks.html").assertSays(1, "8 runs reused");
         lab.dsim("run out/marks-bob.yaml").assertSays(1, "decided 2");
@@ -96,20 +109,26 @@ class PythonVerdictsIT {
     @Test
     void keepTheDigestAndTheFaultsOfEarlierTypes() throws IOException {
         lab.write("a.py", """
-                s = socket.socket(type=socket.SOCK_DGRAM)
-                s.bind(('localhost', 7000 + int(sys.argv[1])))
-                time.sleep(1)
-                s.sendto(b'{"HEADER": "OFFER"}', ('localhost', 7003 - int(sys.argv[1])))
-                time.sleep(1)
-                """);
+            s = socket.socket(type=socket.SOCK_DGRAM)
+            s.bind(('localhost', 7000 + int(sys.argv[1])))
+            time.sleep(1)
+            s.sendto(b'{"HEADER": "OFFER"}', ('localhost', 7003 - int(sys.argv[1])))
+            time.sleep(1)
+            """);
         String nodes = "nodes: {p: {python: 'a.py {n}', count: 2}}\n";
 
         lab.run(nodes + "faults: [{lose: p1->p2 OFFER#1}]").assertSays(0, "OFFER 2");
         lab.run(nodes + "faults: [{lose: p1->p2 HEADER#1}]").assertSays(0, "HEADER 2");
-        assertEquals(digest("run s.yaml --set faults=[]"), digest("run s.yaml --set faults=[] --set nodes.p.edition=1"));
+        assertEquals(
+                digest("run s.yaml --set faults=[]"), digest("run s.yaml --set faults=[] --set nodes.p.edition=1"));
     }
 
     private String digest(String command) {
-        return lab.dsim(command).out().lines().filter(line -> line.startsWith("  digest")).findFirst().orElseThrow();
+        return lab.dsim(command)
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("  digest"))
+                .findFirst()
+                .orElseThrow();
     }
 }

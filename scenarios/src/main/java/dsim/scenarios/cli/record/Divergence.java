@@ -1,12 +1,13 @@
 package dsim.scenarios.cli.record;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
+import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Section;
 import dsim.document.Table;
+import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
@@ -23,7 +24,8 @@ import java.util.function.Predicate;
  * @param again the run of this build
  * @param isOfThisBuild whether the very same code has stored it
  */
-public record Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again, boolean isOfThisBuild) {
+public record Divergence(
+        Origin origin, String digest, Optional<Results> stored, RunResult again, boolean isOfThisBuild) {
 
     /** A stored run whose build is another one, or unknown. */
     Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again) {
@@ -39,13 +41,15 @@ public record Divergence(Origin origin, String digest, Optional<Results> stored,
     /** Why the runs differ, and what to do about it. */
     Answer answer() {
         if (!isNondeterministic()) {
-            return Answer.of("This build does not repeat the stored run: " + why() + ".", "It is reproduced by " + origin + ".");
+            return Answer.of(
+                    "This build does not repeat the stored run: " + why() + ".", "It is reproduced by " + origin + ".");
         }
         return Answer.of(
                 "The algorithm is not deterministic: the build that wrote this record cannot repeat it.",
                 Repetition.firstDifference(again.scenario()).orElse(""),
-                "The usual causes are random numbers or clocks that do not come from the Context, static fields, threads, and the"
-                        + " order of a HashSet or Set.of. In a Python program, it is native code that draws random numbers.");
+                "The usual causes are random numbers or clocks that do not come from the Context, static fields,"
+                        + " threads, and the order of a HashSet or Set.of. In a Python program, it is native code that"
+                        + " draws random numbers.");
     }
 
     /** Why the runs differ, as far as that is known. */
@@ -53,11 +57,10 @@ public record Divergence(Origin origin, String digest, Optional<Results> stored,
         if (isNondeterministic()) {
             return "the algorithm is not deterministic";
         }
-        ImmutableList<String> causes = origin.causes(again.scenario());
         boolean differsInResultsOnly = stored.isPresent() && digest.equals(again.digest());
-        return causes.isEmpty() || differsInResultsOnly
-                ? "no declared correction accounts for the difference"
-                : String.join("; ", causes);
+        ImmutableList<String> causes =
+                differsInResultsOnly ? origin.programChanges(again.scenario()) : origin.causes(again.scenario());
+        return causes.isEmpty() ? "no declared correction accounts for the difference" : String.join("; ", causes);
     }
 
     /** A warning for commands that show the events of {@link #again} in place of the stored ones. */
@@ -70,7 +73,11 @@ public record Divergence(Origin origin, String digest, Optional<Results> stored,
     ImmutableList<Section> sections() {
         Results now = Results.of(again);
         return ImmutableList.of(
-                Facts.of("", "", Facts.fact("why", why()), new Facts.Fact("reproducedBy", isNondeterministic() ? "" : "reproduced by", origin)),
+                Facts.of(
+                        "",
+                        "",
+                        Facts.fact("why", why()),
+                        new Facts.Fact("reproducedBy", isNondeterministic() ? "" : "reproduced by", origin)),
                 table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
                 table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
                 table(now, "comparedFaults", "Faults", key -> isCompared(key, Results.FAULTS)),
