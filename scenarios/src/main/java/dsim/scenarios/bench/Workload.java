@@ -102,8 +102,11 @@ public enum Workload {
         return sizes;
     }
 
-    /** Whether the workload supports a size: {@link #ARBITRAGE} has 2 to 256 currencies. */
+    /** Whether the workload supports a size: {@link #ARBITRAGE} has 2 to 256 currencies, and {@link #PYTHON_RUN} needs 10 s. */
     public boolean isPossible(int size) {
+        if (this == PYTHON_RUN) {
+            return size >= 10;
+        }
         return this != ARBITRAGE || size >= 2 && size <= 256;
     }
 
