@@ -31,7 +31,7 @@
 
     <!-- The main job: `mvn -q` runs it; -Dexec.args="..." runs another command. Only the scenarios module executes. -->
     <exec.mainClass>dsim.scenarios.cli.Main</exec.mainClass>
-    <exec.args>run bully-leader-crash</exec.args>
+    <exec.args>run bully-leader-crash --brief</exec.args>
     <exec.skip>true</exec.skip>
 
     <!-- Tests with this JUnit tag run with -Pproofs only, as does the larger part of the seeds of seeded tests. -->

@@ -35,7 +35,7 @@ function describeNode(run, moment, position) {
   const node = moment.nodes[position], own = (count, isWanted) =>
       recentEvents(run, moment.nanos, count, i => run.node[i] === position && isWanted(i));
   const state = [node.outage || (node.isStarted ? 'running' : 'not started'), ...node.roles.map(role => role.label)].join(' and ');
-  const when = event => ` at ${(run.time[event] / 1e9).toFixed(3)} s`;
+  const when = event => ` at ${(run.time[event] / 1e9).toFixed(3)}\u00a0s`;
   return [`${node.name} is ${state}.`,
     ...own(3, i => isObservation(run, i)).map(i => readable(content(run, i)) + when(i)),
     ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${run.names[run.name[i]]} to ${run.nodes[run.link[i]]}${when(i)}`),

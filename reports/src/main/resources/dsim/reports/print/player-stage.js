@@ -3,7 +3,7 @@ const MARKS = [[12, 0], [4, 0.125], [3, 0], [4, 0], [3, 0.5], [5, 0]];
 
 /** Adds the mark of a type of message to the path of a pen. */
 function addMark(pen, look, x, y, size) {
-  const [corners, rotation] = MARKS[look % MARKS.length], radius = corners < 5 ? size * 1.25 : size;
+  const [corners, rotation] = MARKS[(look + Math.floor(look / 6)) % MARKS.length], radius = corners < 5 ? size * 1.25 : size;
   for (let i = 0; i <= corners; i++) {
     const angle = 2 * Math.PI * (rotation + i / corners);
     pen[i ? 'lineTo' : 'moveTo'](x + radius * Math.sin(angle), y - radius * Math.cos(angle));
@@ -91,7 +91,7 @@ function createStage(canvas) {
     flights.filter(flight => flight.isOver).forEach(flight => addCross(flight.point, size + 1));
     stroke(colour.bad, isFaint ? 1.5 : 3);
     pen.globalAlpha = 1;
-    if (!isFaint && moment.flights.filter(flight => !run.isHeartbeat[flight.type]).length <= LABELLED_MAX) {
+    if (!isFaint && width > 500 && moment.flights.filter(flight => !run.isHeartbeat[flight.type]).length <= LABELLED_MAX) {
       flights.forEach(({point: [x, y], isOver}) => write(run.names[type] + (isOver ? ' lost' : ''), x, y - 11, style));
     }
   }
@@ -121,9 +121,9 @@ function createStage(canvas) {
     const [x, y] = node.point, isNamed = moment.nodes.length <= NAMED_MAX;
     const state = [node.outage, ...node.roles.map(role => role.label)].filter(Boolean).join(', ');
     if (isNamed || isSelected) {
-      write(node.name, x, measure(node.name) < 2 * radius + 4 ? y + 4.5 : y + radius + 15, node.isStarted ? colour.ink : colour.faint);
+      write(node.name, x, measure(node.name) < 2 * radius + 10 ? y + 4.5 : y + radius + 15, node.isStarted ? colour.ink : colour.faint);
     }
-    if (state && (isNamed || node.roles.length && run.scene.story.length)) {
+    if (state && (isNamed || node.roles.length && moment.nodes.filter(other => other.roles.length).length < 10)) {
       write(state, x, y - radius - 7, node.outage ? colour.series[1] : colour.series[node.roles[0].look], 'bold ' + FONT);
     }
   }

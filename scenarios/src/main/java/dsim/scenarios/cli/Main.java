@@ -74,6 +74,7 @@ public final class Main {
             refuseGarbled(args);
             AlgorithmJars jars = AlgorithmJars.in(args);
             ImmutableList<String> words = jars.arguments().isEmpty() ? HELP : jars.arguments();
+            console.inputs().given(words);
             return commandLine(jars.paths().isEmpty() ? console : console.with(jars), words)
                     .execute(words.toArray(String[]::new));
         } catch (UsageException e) {

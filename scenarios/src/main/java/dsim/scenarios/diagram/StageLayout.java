@@ -44,8 +44,12 @@ final class StageLayout {
         List<String> middle = new ArrayList<>(nodes);
         boolean hasGroups = result.scenario().groups().stream().anyMatch(group -> group.size() > 2);
         boolean hasServers =
-                column(middle, 0, group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group));
-        boolean hasClients = column(middle, 1, group -> !group.algorithm().isListening());
+                column(middle, 0, group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group), List.of());
+        boolean hasClients = column(
+                middle,
+                1,
+                group -> !group.algorithm().isListening(),
+                result.scenario().workload().isEmpty() ? List.of() : List.of("client"));
         double left = hasServers ? COLUMN_WIDTH : 0;
         Box2D area = Box2D.of(left, 0, 1 - left - (hasClients ? COLUMN_WIDTH : 0), 1);
         circle(inRingOrder(middle), area);
@@ -60,9 +64,9 @@ final class StageLayout {
                         .allMatch(other -> other.equals(group) || !other.program().config().equals(group.program().config()));
     }
 
-    /** Moves the nodes of some groups from the middle to a side, unless they are many or all. */
-    private boolean column(List<String> middle, double x, Predicate<Group> isApart) {
-        Set<String> apart = new HashSet<>();
+    /** Moves the nodes of some groups, and others by name, from the middle to a side, unless they are many or all. */
+    private boolean column(List<String> middle, double x, Predicate<Group> isApart, List<String> others) {
+        Set<String> apart = new HashSet<>(others);
         result.scenario().groups().stream()
                 .filter(group -> group.size() <= COLUMN_MAX && isApart.test(group))
                 .forEach(group -> group.addresses().forEach(node -> apart.add(node.host())));

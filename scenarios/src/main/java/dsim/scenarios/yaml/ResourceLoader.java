@@ -1,5 +1,6 @@
 package dsim.scenarios.yaml;
 
+import java.util.function.Consumer;
 import com.google.common.collect.ImmutableMap;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -40,6 +41,11 @@ public interface ResourceLoader {
 
     /** Loads the given files, and all others from a directory. */
     static ResourceLoader folder(Path folder, ImmutableMap<String, byte[]> given) {
+        return folder(folder, given, file -> {});
+    }
+
+    /** As {@link #folder(Path, ImmutableMap)}, and reports each file that is read. */
+    static ResourceLoader folder(Path folder, ImmutableMap<String, byte[]> given, Consumer<Path> onRead) {
         return new ResourceLoader() {
             @Override
             public byte[] read(String name) throws IOException {
@@ -47,6 +53,7 @@ public interface ResourceLoader {
                 if (bytes != null) {
                     return bytes.clone();
                 }
+                onRead.accept(folder.resolve(name));
                 try (InputStream file = Files.newInputStream(folder.resolve(name))) {
                     return file.readNBytes(MOST_BYTES + 1);
                 }

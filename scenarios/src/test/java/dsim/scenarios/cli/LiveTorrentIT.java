@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.console.Inputs;
 import dsim.scenarios.cli.console.Screen;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -102,7 +103,7 @@ class LiveTorrentIT {
                         directory,
                         ImmutableMap.of(),
                         Invocation.byName(),
-                        AlgorithmRegistry.ofClassPath()),
+                        AlgorithmRegistry.ofClassPath(), new Inputs()),
                 args));
         BufferedReader lines = new BufferedReader(reader);
         String line = lines.readLine();

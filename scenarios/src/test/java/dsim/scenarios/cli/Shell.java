@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.console.Inputs;
 import dsim.scenarios.cli.console.Screen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -93,6 +94,6 @@ final class Shell {
     }
 
     private Console console(PrintWriter out, PrintWriter err) {
-        return new Console(out, err, false, new Screen(false, environment), clock, directory, environment, Invocation.byName(), algorithms.get());
+        return new Console(out, err, false, new Screen(false, environment), clock, directory, environment, Invocation.byName(), algorithms.get(), new Inputs());
     }
 }

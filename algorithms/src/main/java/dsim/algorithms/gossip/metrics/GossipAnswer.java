@@ -2,7 +2,8 @@ package dsim.algorithms.gossip.metrics;
 
 import dsim.check.Measurement;
 import dsim.document.Numbers;
-import java.util.StringJoiner;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 /** The result of a gossip run in words. */
@@ -11,7 +12,7 @@ final class GossipAnswer {
     private GossipAnswer() {}
 
     static String of(Function<String, Measurement> metric) {
-        StringJoiner answer = new StringJoiner(" ");
+        List<String> answer = new ArrayList<>();
         Measurement edges = metric.apply("overlay.edges");
         edges.value()
                 .ifPresent(links -> answer.add("The overlay ends with " + Numbers.counted((long) links, "link")
@@ -29,6 +30,6 @@ final class GossipAnswer {
                 .value()
                 .ifPresent(seconds ->
                         answer.add("Neighbours detect a crash within " + Numbers.fixed(seconds, 1) + "\u00a0s."));
-        return answer.toString();
+        return String.join(" ", answer);
     }
 }

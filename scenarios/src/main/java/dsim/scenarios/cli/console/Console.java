@@ -23,6 +23,7 @@ import java.nio.file.Path;
  * @param environment the environment variables
  * @param call the invocation of the program, to suggest further commands
  * @param algorithms the algorithms that scenarios can run
+ * @param inputs the arguments of the command, and the files that it reads
  */
 public record Console(
         PrintWriter out,
@@ -33,7 +34,8 @@ public record Console(
         Path directory,
         ImmutableMap<String, String> environment,
         Invocation call,
-        AlgorithmRegistry algorithms) {
+        AlgorithmRegistry algorithms,
+        Inputs inputs) {
 
     /** The indentation of continuation lines. */
     private static final int INDENT = 6;
@@ -50,7 +52,8 @@ public record Console(
                 Path.of(""),
                 environment,
                 Invocation.ofProcess(),
-                AlgorithmRegistry.ofClassPath());
+                AlgorithmRegistry.ofClassPath(),
+                new Inputs());
     }
 
     private static boolean isOnTerminal(int descriptor) {
@@ -75,7 +78,7 @@ public record Console(
 
     /** This console with the algorithms of further jars. */
     public Console with(AlgorithmJars jars) {
-        return new Console(out, err, isWatched, screen, clock, directory, environment, jars.in(call), jars.load(directory));
+        return new Console(out, err, isWatched, screen, clock, directory, environment, jars.in(call), jars.load(directory), inputs);
     }
 
     /** A report as text for standard output. */

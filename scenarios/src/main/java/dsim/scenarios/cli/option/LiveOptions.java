@@ -74,6 +74,7 @@ public final class LiveOptions {
      * @throws UsageException if it cannot be written
      */
     public Optional<LogFile> logFile(Console console) {
+        logFile.ifPresent(file -> ResultFile.at(console, file));
         return logFile.map(file -> new LogFile(console, file));
     }
 

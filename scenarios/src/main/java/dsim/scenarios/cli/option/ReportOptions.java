@@ -39,6 +39,8 @@ public final class ReportOptions {
     /** The requested files and their contents. */
     private final Map<ResultFile, Function<Document, String>> files = new LinkedHashMap<>();
 
+    private Optional<PageFiles> pageFiles = Optional.empty();
+
     /**
      * Checks that the files can be written, before anything is run.
      *
@@ -79,11 +81,7 @@ public final class ReportOptions {
             throw new UsageException("--html " + file
                     + ": the name must end in .html (the data are written beside it as .csv and .json)");
         }
-        files.put(page, report -> HtmlPrinter.print(report, program));
-        files.put(page.withEnding(JSON), JsonPrinter::print);
-        if (csv.isEmpty()) {
-            files.put(page.withEnding(CSV), CsvPrinter::print);
-        }
+        pageFiles = Optional.of(new PageFiles(console, page, program, csv.isEmpty()));
     }
 
     /** Whether nothing but one JSON object is printed. */
@@ -99,6 +97,7 @@ public final class ReportOptions {
     /** Writes the requested files. */
     public void write(Document report) {
         files.forEach((file, content) -> file.write(content.apply(report)));
+        pageFiles.ifPresent(page -> page.write(report));
     }
 
     /** Whether an HTML report is requested. */

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.option;
 
+import java.util.function.Predicate;
+import java.util.Optional;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
@@ -16,6 +18,8 @@ import java.util.Arrays;
  * to, and symbolic links are followed.
  */
 public final class ResultFile {
+
+    private static final long READ_MAX = 1 << 28;
 
     private final Console console;
     private final Path asked;
@@ -34,6 +38,7 @@ public final class ResultFile {
      */
     public static ResultFile at(Console console, Path asked) {
         ResultFile result = new ResultFile(console, asked);
+        result.refuseInput();
         if (isSpecial(result.file)) {
             return result;
         }
@@ -48,6 +53,30 @@ public final class ResultFile {
         return result;
     }
 
+    private void refuseInput() {
+        if (console.inputs().contain(file, console.directory(), true)) {
+            throw new UsageException("'" + asked + "' is also an input of this command, and is not replaced: choose another name");
+        }
+    }
+
+    /** Whether a file is there that is an input, or whose content does not meet a condition. */
+    boolean isTakenUnless(Predicate<byte[]> isOwn) {
+        return Files.exists(file)
+                && (console.inputs().contain(file, console.directory(), false)
+                        || content().filter(isOwn).isEmpty());
+    }
+
+    /** What the file contains now, if it can be read and is not too large for a report. */
+    Optional<byte[]> content() {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) < READ_MAX
+                    ? Optional.of(Files.readAllBytes(file))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Whether a path is that of a device or pipe. */
     private static boolean isSpecial(Path path) {
         return Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
@@ -58,6 +87,11 @@ public final class ResultFile {
         String name = String.valueOf(asked.getFileName());
         int dot = name.lastIndexOf('.');
         return new ResultFile(console, asked.resolveSibling((dot > 0 ? name.substring(0, dot) : name) + ending));
+    }
+
+    @Override
+    public String toString() {
+        return asked.toString();
     }
 
     /** The name without the directory. */
@@ -76,17 +110,21 @@ public final class ResultFile {
 
     /** As {@link #write(String)}, for binary content. */
     public void write(byte[] bytes) {
+        refuseInput();
+        console.report(asked + store(bytes));
+    }
+
+    /** Writes the file, and returns what has become of it, such as {@code " written"}. */
+    String store(byte[] bytes) {
         try {
             if (isSpecial(file)) {
                 Files.write(file, bytes, StandardOpenOption.WRITE);
-                console.report(asked + " written");
-                return;
+                return " written";
             }
             boolean isThere = Files.exists(file);
             Path target = isThere ? file.toRealPath() : file;
             if (isThere && Arrays.equals(Files.readAllBytes(target), bytes)) {
-                console.report(asked + " is unchanged");
-                return;
+                return " is unchanged";
             }
             // not Files.createTempFile, which restricts access to the owner
             Path half = target.resolveSibling(
@@ -97,7 +135,7 @@ public final class ResultFile {
             } finally {
                 Files.deleteIfExists(half);
             }
-            console.report(asked + (isThere ? " replaced" : " written"));
+            return isThere ? " replaced" : " written";
         } catch (IOException e) {
             throw new UsageException("'" + asked + "' could not be written: " + IoErrors.of(e));
         }

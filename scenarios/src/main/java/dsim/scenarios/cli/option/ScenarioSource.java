@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.option;
 
+import java.util.List;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
@@ -61,7 +62,17 @@ public final class ScenarioSource {
      * @throws UsageException if the scenario does not exist or is invalid
      */
     public ParseResult valid(String nameOrFile, Overrides overrides) {
-        return valid(read(nameOrFile, overrides));
+        try {
+            return valid(read(nameOrFile, overrides));
+        } catch (UsageException e) {
+            throw overrides.set().stream()
+                    .map(set -> set.split("=", 2))
+                    .filter(set -> set.length == 2 && !set[0].contains("."))
+                    .flatMap(set -> Remedies.setting(console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1])).stream())
+                    .findFirst()
+                    .map(command -> new UsageException("--set needs the whole path of a value:", ImmutableList.of(command)))
+                    .orElse(e);
+        }
     }
 
     /** Reports errors and warnings. */
@@ -79,7 +90,7 @@ public final class ScenarioSource {
             return reader.read(nameOrFile + ".yaml", console.algorithms().scenarios(), overrides);
         }
         Path file = console.directory().resolve(nameOrFile);
-        ResourceLoader folder = ResourceLoader.folder(console.directory());
+        ResourceLoader folder = ResourceLoader.folder(console.directory(), ImmutableMap.of(), console.inputs()::read);
         if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             byte[] bytes = piped.computeIfAbsent(
                     nameOrFile,
@@ -98,6 +109,7 @@ public final class ScenarioSource {
                             .with("export", nameOrFile, "--format", "scenario", "--out", "model.yaml")
                             .toString()));
         }
+        Remedies.refuseOtherKinds(console, nameOrFile, file);
         return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
     }
 

@@ -1,5 +1,9 @@
 package dsim.scenarios.cli.option;
 
+import java.util.Locale;
+import dsim.scenarios.cli.console.UsageException;
+import com.google.common.collect.ImmutableMap;
+import java.util.List;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.cli.console.Console;
@@ -36,9 +40,36 @@ public final class UsageMistake implements IParameterExceptionHandler {
         String sentence = mistake instanceof UnmatchedArgumentException unmatched
                 ? unmatched(command, unmatched.getUnmatched().get(0))
                 : sentence(command, String.valueOf(mistake.getMessage()).replaceAll("\\R", " "));
+        Optional<String> remedy = mistake instanceof UnmatchedArgumentException unmatched
+                ? remedy(command, unmatched.getUnmatched())
+                : Optional.empty();
+        if (remedy.isPresent()) {
+            return console.refuse(new UsageException(sentence.replaceFirst("\\. .*", "") + ". Try:", ImmutableList.of(remedy.get())));
+        }
         int exitCode = console.refuse(sentence);
         console.err().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return exitCode;
+    }
+
+    /** A command for the study whose description has a word, or for an option that is a value of the scenario, such as {@code --nodes 10}. */
+    private Optional<String> remedy(CommandLine command, List<String> words) {
+        String first = words.get(0);
+        List<String> arguments = console.inputs().arguments();
+        if (command.getCommandName().equals("measure")) {
+            return command.getSubcommands().entrySet().stream()
+                    .filter(study -> String.join(" ", study.getValue().getCommandSpec().usageMessage().description())
+                            .toLowerCase(Locale.ROOT)
+                            .contains(first))
+                    .findFirst()
+                    .map(study -> console.call().with("measure", study.getKey()).toString());
+        } else if (!first.startsWith("--") || arguments.size() < 2 || command.getCommandSpec().findOption("--set") == null) {
+            return Optional.empty();
+        }
+        List<String> wrong = words.subList(0, first.contains("=") ? 1 : Math.min(2, words.size()));
+        String[] setting = String.join("=", wrong).substring(2).split("=", 2);
+        return setting.length < 2
+                ? Optional.empty()
+                : Remedies.setting(console, arguments.get(1), setting[0], setting[1], wrong);
     }
 
     /** The error message. That of the command {@code help} has its own format. */

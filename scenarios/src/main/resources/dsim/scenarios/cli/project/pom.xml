@@ -13,7 +13,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <dsim.version>#version#</dsim.version>
     <exec.mainClass>dsim.scenarios.cli.Main</exec.mainClass>
-    <exec.args>run #name#-all-informed --narrate</exec.args>
+    <exec.args>run #name#-all-informed --narrate --brief</exec.args>
   </properties>
 
   <repositories>

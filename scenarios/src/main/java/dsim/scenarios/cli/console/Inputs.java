@@ -1,0 +1,53 @@
+package dsim.scenarios.cli.console;
+
+import com.google.common.collect.ImmutableList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a command was given: its arguments, and the files that it has read. No output may replace one of these files. */
+public final class Inputs {
+
+    private ImmutableList<String> arguments = ImmutableList.of();
+    private final List<Path> read = new ArrayList<>();
+
+    /** Notes the arguments of the command. */
+    public void given(ImmutableList<String> words) {
+        arguments = words;
+    }
+
+    public ImmutableList<String> arguments() {
+        return arguments;
+    }
+
+    /** Notes a file that the command reads. */
+    public void read(Path file) {
+        read.add(file);
+    }
+
+    /**
+     * Whether a file was read, or is named by another argument than that of the output.
+     *
+     * @param isNamedAsOutput whether an argument asks for the file as an output
+     */
+    public boolean contain(Path file, Path directory, boolean isNamedAsOutput) {
+        long mentions = arguments.stream()
+                .skip(1)
+                .map(word -> word.replaceFirst("^--[\\w-]+=", ""))
+                .filter(word -> isSame(directory, word, file))
+                .count();
+        return mentions > (isNamedAsOutput ? 1 : 0)
+                || read.stream().anyMatch(each -> isSame(each, "", file));
+    }
+
+    private static boolean isSame(Path directory, String name, Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.isSameFile(directory.resolve(name), file);
+        } catch (IOException | InvalidPathException e) {
+            return false; // the word names no file
+        }
+    }
+}

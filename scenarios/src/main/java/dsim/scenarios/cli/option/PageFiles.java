@@ -1,0 +1,52 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.hash.Hashing;
+import dsim.document.Document;
+import dsim.reports.print.CsvPrinter;
+import dsim.reports.print.HtmlPrinter;
+import dsim.reports.print.JsonPrinter;
+import dsim.reports.print.PageProgram;
+import dsim.scenarios.cli.console.Console;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * An HTML report with its data in files beside it. The user has not named these, so they replace only what dsim wrote: the page
+ * lists their hashes, by which the next page recognizes them.
+ */
+record PageFiles(Console console, ResultFile page, PageProgram program, boolean hasCsv) {
+
+    void write(Document report) {
+        String before = page.content().map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+        Map<String, byte[]> data = new LinkedHashMap<>();
+        data.put(".json", JsonPrinter.print(report).getBytes(StandardCharsets.UTF_8));
+        if (hasCsv) {
+            data.put(".csv", CsvPrinter.print(report).getBytes(StandardCharsets.UTF_8));
+        }
+        String hashes = data.values().stream().map(PageFiles::hash).collect(Collectors.joining(" "));
+        page.write(HtmlPrinter.print(report, program)
+                .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>"));
+        data.forEach((ending, bytes) -> writeBeside(ending, bytes, before));
+    }
+
+    private void writeBeside(String ending, byte[] bytes, String pageBefore) {
+        ResultFile usual = page.withEnding(ending);
+        ResultFile file = usual;
+        for (int number = 2; file.isTakenUnless(old -> pageBefore.contains(hash(old)) || Arrays.equals(old, bytes)); number++) {
+            file = page.withEnding("-" + number + ending);
+        }
+        String outcome = file.store(bytes);
+        if (!file.name().equals(usual.name())) {
+            console.report(usual + " is kept, since it does not belong to this page; " + file + outcome);
+        } else if (!console.screen().isBrief()) {
+            console.report(file + outcome);
+        }
+    }
+
+    private static String hash(byte[] content) {
+        return Hashing.sha256().hashBytes(content).toString();
+    }
+}
