@@ -1,6 +1,5 @@
 package dsim.algorithm;
 
-import dsim.check.Measurement;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -15,6 +14,7 @@ import dsim.algorithm.LiveMode.Command;
 import dsim.algorithm.LiveMode.NoOptions;
 import dsim.check.Condition;
 import dsim.check.Linearizable;
+import dsim.check.Measurement;
 import dsim.check.Metric;
 import dsim.check.Operation;
 import dsim.check.ReportObserver;

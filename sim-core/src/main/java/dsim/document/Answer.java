@@ -35,7 +35,8 @@ public record Answer(ImmutableList<String> sentences, ImmutableList<Section> evi
     /** This answer with further evidence. */
     public Answer showing(Section... more) {
         return new Answer(
-                sentences, ImmutableList.<Section>builder().addAll(evidence).add(more).build());
+                sentences,
+                ImmutableList.<Section>builder().addAll(evidence).add(more).build());
     }
 
     @Override

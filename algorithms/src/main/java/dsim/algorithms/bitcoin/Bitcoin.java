@@ -1,7 +1,5 @@
 package dsim.algorithms.bitcoin;
 
-import java.util.function.Function;
-import dsim.document.Numbers;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
@@ -31,10 +29,12 @@ import dsim.check.Condition;
 import dsim.check.Measurement;
 import dsim.codec.Deadlines;
 import dsim.codec.Transport;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** {@code run: bitcoin-client} and {@code run: bitcoin-peer}. */
@@ -157,7 +157,12 @@ public final class Bitcoin implements AlgorithmProvider {
     private static String answer(Function<String, Measurement> metric) {
         long spread = (long) metric.apply("tampered.spread").value().orElse(0);
         long tips = (long) metric.apply("best-blocks").value().orElse(0);
-        return (spread == 0 ? "No node accepts a tampered block" : "A tampered block is accepted by " + Numbers.counted(spread, "node"))
-                + ". At the end, " + (tips == 1 ? "all nodes have the same best block." : "the nodes have " + tips + " different best blocks.");
+        return (spread == 0
+                        ? "No node accepts a tampered block"
+                        : "A tampered block is accepted by " + Numbers.counted(spread, "node"))
+                + ". At the end, "
+                + (tips == 1
+                        ? "all nodes have the same best block."
+                        : "the nodes have " + tips + " different best blocks.");
     }
 }

@@ -1,8 +1,5 @@
 package dsim.algorithms.chord;
 
-import java.util.function.Function;
-import dsim.document.Numbers;
-import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.RATIO;
 
@@ -31,6 +28,9 @@ import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Request;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.check.Linearizable;
+import dsim.check.Measurement;
+import dsim.document.Numbers;
+import java.util.function.Function;
 
 /** {@code run: chord}, and clients that store a table or ask for a value. */
 @AlgorithmProvider.Names({"chord", "chord-store", "chord-query"})
@@ -55,8 +55,8 @@ public final class Chord implements AlgorithmProvider {
         return Algorithm.named("chord-store", ChordClient.StoreConfig.class, ChordMessage.class, ChordClient::storing)
                 .summary("stores the rows of a table in a ring")
                 .revision(2, EARLIER_ANSWERS)
-                .example(
-                        "nodes: {n: {run: chord, count: 7}, c: {run: chord-store, params: {table: 'id,name,position,year'}}}")
+                .example("nodes: {n: {run: chord, count: 7}, c: {run: chord-store, params: {table:"
+                        + " 'id,name,position,year'}}}")
                 .transport(config -> config.format().messages())
                 .client()
                 .requests(ClientTasks::new)
@@ -76,8 +76,8 @@ public final class Chord implements AlgorithmProvider {
         return Algorithm.named("chord-query", ChordClient.QueryConfig.class, ChordMessage.class, ChordClient::asking)
                 .summary("asks a ring for the value of a key")
                 .revision(2, EARLIER_ANSWERS)
-                .example(
-                        "nodes: {n: {run: chord, count: 7}, c: {run: chord-query, params: {key: tomfarris/25138611948}}}")
+                .example("nodes: {n: {run: chord, count: 7}, c: {run: chord-query, params: {key:"
+                        + " tomfarris/25138611948}}}")
                 .transport(config -> config.format().messages())
                 .client()
                 .requests(ClientTasks::new)
@@ -93,8 +93,8 @@ public final class Chord implements AlgorithmProvider {
                         "chord-remove",
                         "Removes the value of a key through a node",
                         mode -> mode.scenario(
-                                        none ->
-                                                "nodes: {client: {run: chord-query, params: {remove: true, transport: stream}}}")
+                                        none -> "nodes: {client: {run: chord-query, params: {remove: true, transport:"
+                                                + " stream}}}")
                                 .observer(request ->
                                         new LiveChord(request.config().node())))
                 .build();
@@ -191,7 +191,9 @@ public final class Chord implements AlgorithmProvider {
         return hops.value().isEmpty()
                 ? ""
                 : "A lookup takes " + Numbers.significant(hops.value().getAsDouble(), 3) + " hops on average, and "
-                        + (failures == 0 ? "every one finds" : Numbers.significant(100 * failures, 2) + "\u00a0% of them miss")
+                        + (failures == 0
+                                ? "every one finds"
+                                : Numbers.significant(100 * failures, 2) + "\u00a0% of them miss")
                         + " the owner of the key.";
     }
 }

@@ -1,16 +1,16 @@
 package dsim.algorithms.clocks;
 
-import java.util.OptionalDouble;
-import java.util.function.Function;
-import dsim.document.Numbers;
-import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.MILLISECONDS;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.check.Measurement;
+import dsim.document.Numbers;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Clock synchronization: {@code time-server}, {@code cristian}, {@code berkeley}, and the Berkeley programs of a course. */
@@ -141,8 +141,8 @@ public final class Clocks implements AlgorithmProvider {
                 .metric(CLOCKS.metric(
                         "clock.skew",
                         MILLISECONDS,
-                        "largest difference between two clocks after their first corrections; restarted clocks count from"
-                                + " their next correction",
+                        "largest difference between two clocks after their first corrections; restarted clocks count"
+                                + " from their next correction",
                         TrueClocks::skew))
                 .report("clocks", run -> new ClockChart());
     }
@@ -174,7 +174,8 @@ public final class Clocks implements AlgorithmProvider {
                 ? ""
                 : "After their first corrections, the clocks differ by at most "
                         + Numbers.significant(skew.getAsDouble(), 4) + "\u00a0ms. At the end, they are up to "
-                        + Numbers.significant(metric.apply("clock.offset").value().orElse(0), 4)
+                        + Numbers.significant(
+                                metric.apply("clock.offset").value().orElse(0), 4)
                         + "\u00a0ms off the true time.";
     }
 }

@@ -1,22 +1,22 @@
 package dsim.algorithms.election;
 
-import java.util.stream.Collectors;
-import java.util.Collections;
-import java.util.List;
-import dsim.document.Numbers;
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.check.ReportObserver;
+import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.trace.TraceEvent;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A table of the elections of a run, as {@link ElectionHistory} separates them. */
 final class ElectionTable implements ReportObserver {
@@ -44,19 +44,21 @@ final class ElectionTable implements ReportObserver {
     public ImmutableList<Section> sections() {
         ImmutableList<ImmutableList<Value>> rows =
                 history.elections().stream().map(this::row).collect(ImmutableList.toImmutableList());
-        return ImmutableList.of(Answer.of(cost()), new Table(
-                "elections",
-                rows.isEmpty() ? "" : "Elections",
-                ImmutableList.of(
-                        Column.numbers("begin", "begin", "s"),
-                        Column.numbers("starters", "starters", ""),
-                        Column.words("node", "first"),
-                        Column.words("reason", "reason"),
-                        Column.numbers("duration", "duration", "s"),
-                        Column.words("leader", "leader"),
-                        Column.words("messages", "messages")),
-                1,
-                rows));
+        return ImmutableList.of(
+                Answer.of(cost()),
+                new Table(
+                        "elections",
+                        rows.isEmpty() ? "" : "Elections",
+                        ImmutableList.of(
+                                Column.numbers("begin", "begin", "s"),
+                                Column.numbers("starters", "starters", ""),
+                                Column.words("node", "first"),
+                                Column.words("reason", "reason"),
+                                Column.numbers("duration", "duration", "s"),
+                                Column.words("leader", "leader"),
+                                Column.words("messages", "messages")),
+                        1,
+                        rows));
     }
 
     private String cost() {
@@ -66,12 +68,14 @@ final class ElectionTable implements ReportObserver {
         if (costs.isEmpty()) {
             return "";
         }
-        String sum = Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
+        String sum =
+                Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
         if (costs.size() == 1) {
             return "One election costs " + sum + ".";
         }
         String each = costs.size() > LISTED_MAX
-                ? "from " + Numbers.grouped(Collections.min(costs)) + " to " + Numbers.grouped(Collections.max(costs)) + " each"
+                ? "from " + Numbers.grouped(Collections.min(costs)) + " to " + Numbers.grouped(Collections.max(costs))
+                        + " each"
                 : costs.stream().map(Numbers::grouped).collect(Collectors.joining(" + "));
         return Numbers.grouped(costs.size()) + " elections cost " + sum + " (" + each + ").";
     }

@@ -1,8 +1,5 @@
 package dsim.algorithms.raft;
 
-import java.util.function.Function;
-import dsim.document.Numbers;
-import dsim.check.Measurement;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
@@ -14,10 +11,13 @@ import dsim.algorithm.Sentences;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.check.Linearizable;
+import dsim.check.Measurement;
 import dsim.check.Operation;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
+import dsim.document.Numbers;
 import java.time.Duration;
+import java.util.function.Function;
 
 /** {@code run: raft}. */
 @AlgorithmProvider.Names("raft")

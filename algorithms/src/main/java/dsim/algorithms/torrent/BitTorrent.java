@@ -1,7 +1,5 @@
 package dsim.algorithms.torrent;
 
-import dsim.document.Numbers;
-import dsim.check.Measurement;
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
@@ -30,6 +28,8 @@ import dsim.algorithms.torrent.swarm.SwarmPeer;
 import dsim.algorithms.torrent.swarm.Tracker;
 import dsim.algorithms.torrent.swarm.TrackerConfig;
 import dsim.algorithms.torrent.wire.TorrentTransport;
+import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;
@@ -167,10 +167,13 @@ public final class BitTorrent implements AlgorithmProvider {
             return "";
         }
         double slowdown = metric.apply("download.slowdown").value().orElse(Double.NaN);
-        return "The file reaches " + Numbers.counted((long) metric.apply("downloads.completed").value().orElse(0), "node")
+        return "The file reaches "
+                + Numbers.counted(
+                        (long) metric.apply("downloads.completed").value().orElse(0), "node")
                 + ". A download takes " + Numbers.grouped(time.value().getAsDouble(), 1) + "\u00a0s on average"
                 + (Double.isNaN(slowdown)
                         ? "."
-                        : "; nodes that upload nothing need " + Numbers.fixed(slowdown, 1) + " times as long as the others.");
+                        : "; nodes that upload nothing need " + Numbers.fixed(slowdown, 1)
+                                + " times as long as the others.");
     }
 }

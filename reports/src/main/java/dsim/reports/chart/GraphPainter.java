@@ -1,12 +1,12 @@
 package dsim.reports.chart;
 
-import dsim.reports.graph.GraphLayout;
 import com.google.common.collect.ImmutableList;
 import dsim.document.GraphDiagram;
 import dsim.document.GraphDiagram.Node;
 import dsim.document.GraphDiagram.State;
 import dsim.document.Numbers;
 import dsim.reports.graph.DiagramGraphs;
+import dsim.reports.graph.GraphLayout;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;

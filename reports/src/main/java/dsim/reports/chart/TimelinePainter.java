@@ -1,10 +1,10 @@
 package dsim.reports.chart;
 
-import java.util.List;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Timeline;
 import dsim.document.Timeline.Mark;
 import dsim.document.Timeline.Span;
+import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 

@@ -41,7 +41,8 @@ final class BarText {
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         total.value()
                 .ifPresent(number -> lines.add(ValueText.withUnit(number) + (isHistogram ? "; counts by value:" : "")));
-        return lines.addAll(bars(isHistogram ? bins(total) : points(total), width)).build();
+        return lines.addAll(bars(isHistogram ? bins(total) : points(total), width))
+                .build();
     }
 
     private static List<Row> bins(Value.Total total) {

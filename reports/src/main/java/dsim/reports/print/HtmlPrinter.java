@@ -1,8 +1,8 @@
 package dsim.reports.print;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.html.HtmlEscapers;
+import dsim.document.Answer;
 import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Command;
@@ -121,8 +121,8 @@ public final class HtmlPrinter {
         html.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         html.append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
         boolean hasDiagram = document.sections().stream().anyMatch(SpaceTime.class::isInstance);
-        html.append(
-                        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'")
+        html.append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
+                        + " 'unsafe-inline'")
                 .append(hasDiagram ? "; script-src " + SpaceTimePage.scriptSource() + program.scriptSources() : "")
                 .append("\">\n");
         element("title", document.title());

@@ -1,10 +1,10 @@
 package dsim.reports.print;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableDoubleArray;
+import dsim.document.Answer;
 import dsim.document.Chart;
 import dsim.document.Document;
 import dsim.document.Facts;

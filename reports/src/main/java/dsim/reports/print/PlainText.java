@@ -1,8 +1,8 @@
 package dsim.reports.print;
 
-import java.util.Arrays;
 import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 

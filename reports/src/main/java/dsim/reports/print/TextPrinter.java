@@ -83,12 +83,11 @@ public final class TextPrinter {
     }
 
     private static String coloured(Status status) {
-        int colour =
-                switch (status) {
-                    case PASS -> 32;
-                    case FAIL, DIVERGED, UNREACHABLE -> 31;
-                    case VACUOUS, INCONCLUSIVE, NONE -> 33;
-                };
+        int colour = switch (status) {
+            case PASS -> 32;
+            case FAIL, DIVERGED, UNREACHABLE -> 31;
+            case VACUOUS, INCONCLUSIVE, NONE -> 33;
+        };
         return "\u001b[1;" + colour + "m" + status.name() + "\u001b[0m";
     }
 

@@ -1,9 +1,9 @@
 package dsim.scenarios.cli;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -177,7 +177,8 @@ final class DiffCommand implements Callable<Integer> {
             sections.add(diagram(a, inA, at), diagram(b, inB, at));
         }
         ImmutableList<Section> all = sections.build();
-        Stream<Section> evidence = Stream.concat(Stream.of(all.get(0)), all.stream().filter(Listing.class::isInstance));
+        Stream<Section> evidence =
+                Stream.concat(Stream.of(all.get(0)), all.stream().filter(Listing.class::isInstance));
         sections.add(Answer.of(isSame ? "" : differences(a, b)).showing(evidence.toArray(Section[]::new)));
         return Document.of(
                 a.title() + "; " + b.title(), isSame ? Status.PASS : Status.DIVERGED, summary, sections.build());
@@ -188,7 +189,8 @@ final class DiffCommand implements Callable<Integer> {
         return (verdict.equals(b.results().get(Results.Key.of(Results.VERDICT)))
                         ? "Both runs have the same verdict"
                         : "The runs have different verdicts")
-                + ", and they differ in " + Numbers.counted(metrics(a, b).rows().size(), "value") + " of their metrics.";
+                + ", and they differ in " + Numbers.counted(metrics(a, b).rows().size(), "value")
+                + " of their metrics.";
     }
 
     private static String words(TraceEvent event) {

@@ -1,10 +1,9 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.Lists;
-import java.util.regex.Pattern;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.HelpIndex.Sort;
 import dsim.scenarios.cli.HelpIndex.Word;
@@ -84,7 +83,8 @@ final class ExplainCommand implements Callable<Integer> {
 
     private ImmutableSet<String> known() {
         return Stream.concat(
-                        Stream.concat(console.algorithms().scenarios().names().stream(), Glossary.TERMS.keySet().stream()),
+                        Stream.concat(
+                                console.algorithms().scenarios().names().stream(), Glossary.TERMS.keySet().stream()),
                         Arrays.stream(Sort.values())
                                 .flatMap(sort -> vocabulary.get().words(sort).stream())
                                 .map(Word::name))
@@ -104,14 +104,17 @@ final class ExplainCommand implements Callable<Integer> {
                     .lines()
                     .forEach(line -> page.line("    " + line));
         }
-        page.gap().rows("next", ImmutableList.of(console.call().with("run", name).toString()));
+        page.gap()
+                .rows("next", ImmutableList.of(console.call().with("run", name).toString()));
         page.paragraph("more", console.screen().isBrief() ? "--details prints the scenario's file" : "");
     }
 
     private void explain(PlainText page, Word word) {
         String sort = word.sort().name().toLowerCase(Locale.ROOT);
         String of = word.algorithms().isEmpty() ? "" : " of " + String.join(", ", word.algorithms());
-        PlainText.wrapped(word.name() + " is " + (sort.startsWith("a") ? "an " : "a ") + sort + of + ".", console.screen().width())
+        PlainText.wrapped(
+                        word.name() + " is " + (sort.startsWith("a") ? "an " : "a ") + sort + of + ".",
+                        console.screen().width())
                 .forEach(page::line);
         page.paragraph("meaning", word.doc());
         page.paragraph("example", word.example());
@@ -140,7 +143,8 @@ final class ExplainCommand implements Callable<Integer> {
 
     private void explainOwn(PlainText page, String label, Sort sort) {
         if (console.screen().isBrief()) {
-            page.paragraph(label, String.join(", ", Lists.transform(vocabulary.get().words(sort, name), Word::name)));
+            page.paragraph(
+                    label, String.join(", ", Lists.transform(vocabulary.get().words(sort, name), Word::name)));
             return;
         }
         page.table(

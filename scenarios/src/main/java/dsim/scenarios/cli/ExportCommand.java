@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.diagram.Animation;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -19,6 +18,7 @@ import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.ScenarioExport;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.diagram.Animation;
 import dsim.scenarios.diagram.EventFilter;
 import dsim.scenarios.diagram.GraphMl;
 import dsim.scenarios.diagram.PacketCapture;
@@ -80,8 +80,9 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             required = true,
             paramLabel = "FORMAT",
-            description = "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay, animation (its links, as GraphML), or"
-                    + " scenario (a model of a live run).")
+            description =
+                    "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay, animation (its"
+                            + " links, as GraphML), or scenario (a model of a live run).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
@@ -128,7 +129,10 @@ final class ExportCommand implements Callable<Integer> {
             return scenario(file);
         } else if (isCapture && file.isEmpty()) {
             throw new UsageException("--format pcapng writes binary data: name a file with --out");
-        } else if (!isCapture && !format.equals(OVERLAY) && !format.equals(ANIMATION) && !TEXT_FORMATS.containsKey(format)) {
+        } else if (!isCapture
+                && !format.equals(OVERLAY)
+                && !format.equals(ANIMATION)
+                && !TEXT_FORMATS.containsKey(format)) {
             throw new UsageException("--format " + format
                     + ": expected one of shiviz, perfetto, pcapng, mermaid, graphml, overlay, scenario");
         }

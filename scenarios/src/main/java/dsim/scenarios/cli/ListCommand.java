@@ -1,13 +1,11 @@
 package dsim.scenarios.cli;
 
-import java.util.stream.Collectors;
-import java.util.Collection;
-import com.google.common.collect.Multimaps;
-import com.google.common.collect.Lists;
-import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.HelpIndex.Sort;
@@ -20,9 +18,11 @@ import dsim.scenarios.cli.option.UsageMistake;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -61,7 +61,8 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             arity = "0..1",
             defaultValue = SCENARIOS,
-            description = "scenarios (default), a group of them such as bully, algorithms, faults, checks, metrics or parameters.")
+            description = "scenarios (default), a group of them such as bully, algorithms, faults, checks, metrics or"
+                    + " parameters.")
     private String what = SCENARIOS;
 
     @Parameters(index = "1", paramLabel = "ALGORITHM", arity = "0..1", description = "Algorithm, for parameters.")
@@ -96,7 +97,12 @@ final class ListCommand implements Callable<Integer> {
             printScenarios(console.algorithms().scenarios().names());
         } else {
             ImmutableList<Word> words = sort == Sort.PARAMETER ? parameters() : index().words(sort);
-            if (isBrief() && PlainText.columns(Lists.transform(words, ListCommand::row), console.screen().width()).size() > LINES_MAX) {
+            if (isBrief()
+                    && PlainText.columns(
+                                            Lists.transform(words, ListCommand::row),
+                                            console.screen().width())
+                                    .size()
+                            > LINES_MAX) {
                 printNames(words);
                 return ExitCode.OK;
             }
@@ -113,7 +119,8 @@ final class ListCommand implements Callable<Integer> {
 
     private void print(List<ImmutableList<String>> rows, List<ImmutableMap<String, Object>> objects) {
         if (json) {
-            console.out().print(JsonPrinter.print(ImmutableMap.of(SORTS.containsKey(what) ? what : SCENARIOS, objects)));
+            console.out()
+                    .print(JsonPrinter.print(ImmutableMap.of(SORTS.containsKey(what) ? what : SCENARIOS, objects)));
         } else {
             PlainText.columns(rows, console.screen().width()).forEach(console.out()::println);
         }
@@ -135,13 +142,20 @@ final class ListCommand implements Callable<Integer> {
                         groups().asMap().entrySet().stream()
                                 .map(group -> ImmutableList.of(
                                         "  " + group.getKey(),
-                                        PlainText.rightAligned(Integer.toString(group.getValue().size()), 2),
+                                        PlainText.rightAligned(
+                                                Integer.toString(
+                                                        group.getValue().size()),
+                                                2),
                                         "such as " + example(group.getValue())))
                                 .toList(),
                         console.screen().width())
                 .forEach(text::line);
         text.gap()
-                .rows("start", List.of(console.call().with("run", "bully-leader-crash", "--html", "run.html").toString()))
+                .rows(
+                        "start",
+                        List.of(console.call()
+                                .with("run", "bully-leader-crash", "--html", "run.html")
+                                .toString()))
                 .rows("a group", List.of(console.call().with("list", "bully").toString()))
                 .paragraph("more", "--details, or list " + String.join(", ", SORTS.keySet()));
         console.out().print(text);
@@ -161,7 +175,11 @@ final class ListCommand implements Callable<Integer> {
         String names = words.stream().map(Word::name).distinct().collect(Collectors.joining(", "));
         PlainText.wrapped(names, console.screen().width()).forEach(text::line);
         text.gap()
-                .rows("next", List.of(console.call().with("explain", words.get(0).name()).toString()))
+                .rows(
+                        "next",
+                        List.of(console.call()
+                                .with("explain", words.get(0).name())
+                                .toString()))
                 .paragraph("more", "--details");
         console.out().print(text);
     }

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.reports.print.PlainText;
-import dsim.reports.print.TextPrinter;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;

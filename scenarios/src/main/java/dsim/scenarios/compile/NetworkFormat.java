@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Range;
+import dsim.document.Numbers;
 import dsim.network.Bandwidth;
 import dsim.network.Latency;
 import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.network.Order;
+import dsim.random.Mix;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.model.LinkChange;
 import dsim.scenarios.model.LinkRule;
@@ -58,6 +60,9 @@ final class NetworkFormat {
     private static final Parameter<Optional<String>> COLUMN =
             Parameter.of("column", ValueTypes.maybe(ValueTypes.TEXT), "its column, by name or number from 1");
 
+    /** The number of draws by which the real mean of a latency is estimated. */
+    private static final int DRAWS = 4096;
+
     private static final ValueType<Latency> DISTRIBUTION = new VariantType<>(
             "a latency such as 5ms..20ms",
             "dist",
@@ -65,7 +70,12 @@ final class NetworkFormat {
                     latency("constant", v -> Latency.constant(v.get(VALUE)), VALUE),
                     latency("uniform", v -> Latency.uniform(v.get(MIN), v.get(MAX)), MIN, MAX),
                     latency("exponential", v -> Latency.exponential(v.get(LEAST), v.get(MEAN)), MEAN, LEAST),
-                    latency("normal", v -> Latency.normal(v.get(MEAN), v.get(DEVIATION)), MEAN, DEVIATION),
+                    Map.entry(
+                            "normal",
+                            RecordType.checked(
+                                    "a latency",
+                                    Parameters.of(dist("normal"), MEAN, DEVIATION),
+                                    NetworkFormat::normal)),
                     latency("lognormal", v -> Latency.lognormal(v.get(MEDIAN), v.get(P99)), MEDIAN, P99),
                     latency("pareto", v -> Latency.pareto(v.get(MIN), v.get(POWER)), MIN, POWER),
                     Map.entry(
@@ -168,6 +178,24 @@ final class NetworkFormat {
             String name, Function<Values, Latency> maker, Parameter<?>... keys) {
         Parameters all = Parameters.of(dist(name)).and(ImmutableList.copyOf(keys));
         return Map.entry(name, RecordType.of("a latency", all, maker));
+    }
+
+    /** Warns if so many draws are cut at 0 that the real mean is more than a tenth above the stated one. */
+    private static Optional<Latency> normal(Values given, Tree.Mapping mapping, Scope scope) {
+        Latency latency = Latency.normal(given.get(MEAN), given.get(DEVIATION));
+        double sum = 0;
+        for (int draw = 1; draw <= DRAWS; draw++) {
+            sum += (double) latency.nanos(Mix.finish(draw));
+        }
+        if (sum / DRAWS > 1.1 * given.get(MEAN).toNanos() + 1) {
+            scope.diagnostics()
+                    .warning(
+                            mapping.place(),
+                            "a latency cannot be negative, so the real mean is about "
+                                    + Numbers.significant(sum / DRAWS / 1e6, 2)
+                                    + "ms. Use a smaller deviation, or dist: lognormal");
+        }
+        return Optional.of(latency);
     }
 
     private static Latency latency(Range<Duration> range) {

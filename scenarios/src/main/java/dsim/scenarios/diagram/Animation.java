@@ -64,7 +64,8 @@ public final class Animation {
     private String image() {
         svg.append("<svg xmlns='http://www.w3.org/2000/svg' class='drawing' role='img' viewBox='0 0 " + WIDTH + " "
                 + HEIGHT + "' width='" + WIDTH + "' height='" + HEIGHT + "'>\n");
-        svg.append("<title>" + escaped(result.scenario().name()) + "</title>\n<style>\n" + Drawing.STYLE + "</style>\n");
+        svg.append(
+                "<title>" + escaped(result.scenario().name()) + "</title>\n<style>\n" + Drawing.STYLE + "</style>\n");
         scene.layout.links().forEach(link -> svg.append(line(link.get(0), link.get(1), "class='grid'")));
         scene.cuts.forEach(this::cut);
         messages();
@@ -91,7 +92,8 @@ public final class Animation {
                 .filter(event -> event.atNanos >= fromNanos && event.cause.atNanos <= toNanos)
                 .toList();
         if (ends.size() > MESSAGES_MAX || recorded.oneIn > 1) {
-            throw new IllegalArgumentException("an animation has at most " + Numbers.grouped(MESSAGES_MAX) + " messages");
+            throw new IllegalArgumentException(
+                    "an animation has at most " + Numbers.grouped(MESSAGES_MAX) + " messages");
         }
         ends.forEach(this::message);
     }
@@ -114,9 +116,13 @@ public final class Animation {
                 start.getX() + share * (place(to).getX() - start.getX()),
                 start.getY() + share * (place(to).getY() - start.getY()));
         String opacity = isFaint ? " opacity='.3'" : "";
-        visible(begin, arrival, "<circle r='" + (isFaint ? 3 : 6) + "' style='fill:" + colour(sent.name) + "'" + opacity
-                + "><animateMotion values='" + String.join(";", text(start), text(start), text(stop), text(stop))
-                + "' calcMode='linear'" + timing(0, begin, arrival, loopMillis) + "/></circle>");
+        visible(
+                begin,
+                arrival,
+                "<circle r='" + (isFaint ? 3 : 6) + "' style='fill:" + colour(sent.name) + "'" + opacity
+                        + "><animateMotion values='"
+                        + String.join(";", text(start), text(start), text(stop), text(stop))
+                        + "' calcMode='linear'" + timing(0, begin, arrival, loopMillis) + "/></circle>");
         if (isLost) {
             visible(arrival, arrival + Pace.FLIGHT_MILLIS, cross(stop, 5, opacity));
         }
@@ -135,13 +141,20 @@ public final class Animation {
         }
         for (RunTimeline.Span role : RoleChange.spans(result.roles())) {
             for (int node : scene.positions(List.of(role.node()))) {
-                during(role.fromNanos(), role.toNanos(),
-                        disc(node, "fill:var(--c2);fill-opacity:.3;stroke:var(--c2);stroke-width:4") + badge(node, role.state()));
+                during(
+                        role.fromNanos(),
+                        role.toNanos(),
+                        disc(node, "fill:var(--c2);fill-opacity:.3;stroke:var(--c2);stroke-width:4")
+                                + badge(node, role.state()));
             }
         }
         outages();
         for (int node = 0; node < scene.nodes.size() && scene.nodes.size() <= NAMED_MAX; node++) {
-            svg.append(label(place(node).getX(), place(node).getY() + 4, "text-anchor='middle' class='halo'", scene.nodes.get(node)));
+            svg.append(label(
+                    place(node).getX(),
+                    place(node).getY() + 4,
+                    "text-anchor='middle' class='halo'",
+                    scene.nodes.get(node)));
         }
     }
 
@@ -151,7 +164,9 @@ public final class Animation {
             boolean isOutage = event.kind == Kind.CRASH || event.kind == Kind.PAUSE;
             int node = isOutage ? scene.nodes.indexOf(recorded.places.get(event.node)) : -1;
             if (node >= 0) {
-                during(event.atNanos, untilNanos.getOrDefault(event.node, Long.MAX_VALUE),
+                during(
+                        event.atNanos,
+                        untilNanos.getOrDefault(event.node, Long.MAX_VALUE),
                         disc(node, "fill:var(--grid);stroke:var(--faint)")
                                 + (event.kind == Kind.CRASH ? cross(place(node), radius * 0.8, "") : "")
                                 + badge(node, event.kind == Kind.CRASH ? "down" : "paused"));
@@ -166,7 +181,10 @@ public final class Animation {
     private void captions() {
         NavigableMap<Long, String> times = new TreeMap<>();
         times.put(fromNanos, RunReport.time(fromNanos));
-        scene.pace.times().subSet(fromNanos, true, toNanos, true).forEach(nanos -> times.put(nanos, RunReport.time(nanos)));
+        scene.pace
+                .times()
+                .subSet(fromNanos, true, toNanos, true)
+                .forEach(nanos -> times.put(nanos, RunReport.time(nanos)));
         sequence(times, 12, "class='faint'");
         sequence(scene.story, 90, "class='title'");
     }
@@ -210,7 +228,8 @@ public final class Animation {
         for (double each : millis) {
             shares.add(Numbers.fixed(Math.min(1, each / loopMillis), 5));
         }
-        return " keyTimes='" + String.join(";", shares) + "' dur='" + Math.round(loopMillis) + "ms' repeatCount='indefinite'";
+        return " keyTimes='" + String.join(";", shares) + "' dur='" + Math.round(loopMillis)
+                + "ms' repeatCount='indefinite'";
     }
 
     // ---- shapes
@@ -237,12 +256,13 @@ public final class Animation {
     private static String cross(Point2D at, double half, String attributes) {
         String corner = text(Point2D.of(at.getX() - half, at.getY() - half));
         long side = Math.round(2 * half);
-        return "<path class='dead' d='M" + corner + "l" + side + " " + side + "m0 -" + side + "l-" + side + " " + side + "'"
-                + attributes + "/>";
+        return "<path class='dead' d='M" + corner + "l" + side + " " + side + "m0 -" + side + "l-" + side + " " + side
+                + "'" + attributes + "/>";
     }
 
     private static String label(double x, double y, String attributes, String words) {
-        return "<text x='" + Math.round(x) + "' y='" + Math.round(y) + "' " + attributes + ">" + escaped(words) + "</text>";
+        return "<text x='" + Math.round(x) + "' y='" + Math.round(y) + "' " + attributes + ">" + escaped(words)
+                + "</text>";
     }
 
     private static String text(Point2D at) {

@@ -26,7 +26,9 @@ record Cut(long fromNanos, long toNanos, boolean isPartition, List<List<Address>
                 Fault fault = line.entry().fault();
                 List<List<Address>> parts = new ArrayList<>(line.parts());
                 if (parts.isEmpty()) {
-                    targets(fault).forEach(target -> parts.add(nodes(target, from, result).toList()));
+                    targets(fault)
+                            .forEach(target ->
+                                    parts.add(nodes(target, from, result).toList()));
                 }
                 if (!parts.isEmpty() && parts.stream().noneMatch(List::isEmpty)) {
                     cuts.add(new Cut(from, end(line, from, result), !(fault instanceof Fault.Cut), parts));
@@ -59,7 +61,8 @@ record Cut(long fromNanos, long toNanos, boolean isPartition, List<List<Address>
 
     /** After its duration, or when the network is healed. */
     private static long end(FaultReport.Line line, long from, RunResult result) {
-        long planned = line.entry().lasting().map(lasting -> from + lasting.toNanos()).orElse(result.virtualNanos());
+        long planned =
+                line.entry().lasting().map(lasting -> from + lasting.toNanos()).orElse(result.virtualNanos());
         return result.ledger().lines().stream()
                 .filter(other -> other.entry().fault() instanceof Fault.Heal)
                 .mapToLong(heal -> heal.armedAtNanos().orElse(planned))

@@ -1,9 +1,9 @@
 package dsim.scenarios.diagram;
 
-import dsim.scenarios.compile.FaultType;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
+import dsim.scenarios.compile.FaultType;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;

@@ -71,7 +71,8 @@ final class Pace {
             Map.Entry<Long, Period> period = periods.floorEntry(before);
             boolean isBusy = period != null && before < period.getValue().toNanos;
             millis += isBusy
-                    ? (time - before) * Objects.requireNonNull(period).getValue().millisPerNano()
+                    ? (time - before)
+                            * Objects.requireNonNull(period).getValue().millisPerNano()
                     : idleMillis(time - before, captions.contains(before));
             knots.put(time, millis);
             before = time;

@@ -131,7 +131,8 @@ final class Scene {
 
     private static List<ImmutableMap<String, Object>> captions(Map<Long, String> byTime) {
         return byTime.entrySet().stream()
-                .map(each -> ImmutableMap.<String, Object>of("at", each.getKey(), "text", PlainText.escaped(each.getValue())))
+                .map(each -> ImmutableMap.<String, Object>of(
+                        "at", each.getKey(), "text", PlainText.escaped(each.getValue())))
                 .toList();
     }
 }

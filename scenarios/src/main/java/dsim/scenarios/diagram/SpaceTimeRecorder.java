@@ -1,7 +1,5 @@
 package dsim.scenarios.diagram;
 
-import java.util.TreeMap;
-import dsim.scenarios.model.Scenario;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
@@ -10,6 +8,7 @@ import dsim.actor.Address;
 import dsim.codec.Schema;
 import dsim.document.SpaceTime;
 import dsim.random.Mix;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.trace.MessageIdentity;
@@ -24,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**

@@ -43,8 +43,8 @@ final class StageLayout {
         this.result = result;
         List<String> middle = new ArrayList<>(nodes);
         boolean hasGroups = result.scenario().groups().stream().anyMatch(group -> group.size() > 2);
-        boolean hasServers =
-                column(middle, 0, group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group), List.of());
+        boolean hasServers = column(
+                middle, 0, group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group), List.of());
         boolean hasClients = column(
                 middle,
                 1,
@@ -61,7 +61,10 @@ final class StageLayout {
         return group.count().isEmpty()
                 && result.scenario().groups().stream()
                         .filter(other -> other.algorithm().equals(group.algorithm()))
-                        .allMatch(other -> other.equals(group) || !other.program().config().equals(group.program().config()));
+                        .allMatch(other -> other.equals(group)
+                                || !other.program()
+                                        .config()
+                                        .equals(group.program().config()));
     }
 
     /** Moves the nodes of some groups, and others by name, from the middle to a side, unless they are many or all. */

@@ -1,11 +1,9 @@
 package dsim.scenarios.run;
 
-import dsim.check.ClientRequest;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.MetricDefinition;
+import dsim.check.ClientRequest;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Facts;
@@ -14,6 +12,8 @@ import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.reports.print.PlainText;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -92,7 +92,9 @@ final class RunAnswer {
     }
 
     private String value(MetricDefinition metric) {
-        return (Numbers.significant(count(metric.name()), 6) + " " + metric.unit().symbol()).strip();
+        return (Numbers.significant(count(metric.name()), 6) + " "
+                        + metric.unit().symbol())
+                .strip();
     }
 
     private String messages() {

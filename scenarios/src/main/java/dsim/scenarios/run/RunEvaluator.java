@@ -1,7 +1,5 @@
 package dsim.scenarios.run;
 
-import dsim.document.Answer;
-import dsim.check.Measurement;
 import com.google.common.collect.ImmutableCollection;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -23,10 +21,12 @@ import dsim.check.Expectation;
 import dsim.check.Finally;
 import dsim.check.Invariant;
 import dsim.check.Linearizable;
+import dsim.check.Measurement;
 import dsim.check.Metric;
 import dsim.check.ReportObserver;
 import dsim.check.RoleTracker;
 import dsim.check.Verdict;
+import dsim.document.Answer;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.fault.FaultReport;

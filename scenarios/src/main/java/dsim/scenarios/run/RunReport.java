@@ -1,18 +1,17 @@
 package dsim.scenarios.run;
 
-import java.util.stream.Stream;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Iterables;
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
 import dsim.check.Property;
 import dsim.check.Requests;
 import dsim.check.Verdict;
+import dsim.document.Answer;
 import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Command;
@@ -46,6 +45,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the report of one run, simulated or live: question, timeline, checks and metrics. */
 public final class RunReport {
@@ -189,7 +189,8 @@ public final class RunReport {
     }
 
     private static boolean isShown(Section section) {
-        return !section.key().equals("warnings") && (section instanceof Facts || !section.title().isEmpty());
+        return !section.key().equals("warnings")
+                && (section instanceof Facts || !section.title().isEmpty());
     }
 
     /** The faults of a run and the changes of its roles in words, by their time in nanoseconds. */

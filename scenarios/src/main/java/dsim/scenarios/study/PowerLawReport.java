@@ -1,9 +1,9 @@
 package dsim.scenarios.study;
 
-import com.google.common.collect.ImmutableSet;
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -152,20 +152,25 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
     }
 
     private Answer answer() {
-        String finding =
-                switch (study.finding()) {
-                    case POWER_LAW -> "The tail passes the test for a power law.";
-                    case REJECTED -> "The test rejects a power law, so α does not describe these values.";
-                    case UNDECIDED -> "Another law explains the tail at least as well as a power law.";
-                    case NOT_ENOUGH_DATA -> "The tail is too small to test for a power law.";
-                    case UNTESTED -> "Whether the tail is a power law is not tested: that needs --bootstrap.";
-                };
+        String finding = switch (study.finding()) {
+            case POWER_LAW -> "The tail passes the test for a power law.";
+            case REJECTED -> "The test rejects a power law, so α does not describe these values.";
+            case UNDECIDED -> "Another law explains the tail at least as well as a power law.";
+            case NOT_ENOUGH_DATA -> "The tail is too small to test for a power law.";
+            case UNTESTED -> "Whether the tail is a power law is not tested: that needs --bootstrap.";
+        };
         ImmutableSet<String> shown = ImmutableSet.of("read", "values", "alpha", "n_tail", "p", "usual fit");
         return Answer.of(
-                        "The exact fit gives α\u00a0=\u00a0" + Numbers.fixed(study.fit().alpha(), 2) + " for the values from "
+                        "The exact fit gives α\u00a0=\u00a0"
+                                + Numbers.fixed(study.fit().alpha(), 2) + " for the values from "
                                 + Numbers.exact(study.fit().xMin()) + " up.",
                         finding)
-                .showing(Facts.of("", "", words().stream().filter(fact -> shown.contains(fact.label())).toArray(Fact[]::new)));
+                .showing(Facts.of(
+                        "",
+                        "",
+                        words().stream()
+                                .filter(fact -> shown.contains(fact.label()))
+                                .toArray(Fact[]::new)));
     }
 
     public Document document() {
@@ -180,15 +185,17 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                         new Facts("", "Fit", words()),
                         answer(),
                         // A rejected power law is a result and no failure, so only programs get it as a verdict.
-                        new Value.Fields(() -> ImmutableMap.of("verdict", status(study.finding()).toString())).asSection(),
+                        new Value.Fields(() -> ImmutableMap.of(
+                                        "verdict", status(study.finding()).toString()))
+                                .asSection(),
                         TailCharts.histogram("histogram", "Histogram", "value x", tally, study),
                         new Paragraphs(
                                 "notes",
                                 "Notes",
                                 ImmutableList.of(
-                                        "An exponent between 2 and 3 is no evidence: other laws give one too. Evidence is"
-                                                + " p ≥ 0.1, a large tail and a rejected exponential. On logarithmic axes"
-                                                + " many laws look like a straight line over a decade or two.",
+                                        "An exponent between 2 and 3 is no evidence: other laws give one too. Evidence"
+                                                + " is p ≥ 0.1, a large tail and a rejected exponential. On logarithmic"
+                                                + " axes many laws look like a straight line over a decade or two.",
                                         "Method: A. Clauset, C. R. Shalizi, M. E. J. Newman, Power-Law Distributions in"
                                                 + " Empirical Data, SIAM Review 51(4), 2009. LR is Vuong's normalised"
                                                 + " likelihood ratio z from the same x_min up, positive where the power"

@@ -1,7 +1,7 @@
 package dsim.scenarios.study;
 
-import dsim.document.Numbers;
 import com.google.common.collect.ImmutableMap;
+import dsim.document.Numbers;
 import dsim.random.Seed;
 
 /**
@@ -45,7 +45,8 @@ public record SeedList(Seed first, long size, ImmutableMap<Seed, String> given) 
     /** For readers who took a single number for a count, a sentence on how to get so many seeds; otherwise empty. */
     public String hint() {
         return size == 1 && given.isEmpty() && first.value() > 1
-                ? "This is the one seed " + first + ". For " + Numbers.grouped(first.value()) + " seeds, write --seeds 1.." + first + "."
+                ? "This is the one seed " + first + ". For " + Numbers.grouped(first.value())
+                        + " seeds, write --seeds 1.." + first + "."
                 : "";
     }
 

@@ -1,6 +1,5 @@
 package dsim.scenarios.study;
 
-import dsim.document.Answer;
 import com.google.common.base.Joiner;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
@@ -13,6 +12,7 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
 import dsim.algorithm.MetricDefinition;
+import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Column;
@@ -198,7 +198,10 @@ public final class SweepReport {
     /** The first metric in words, the means of the first few, and the first run that did not pass. */
     private Answer answer() {
         Table.Columns<Point> means = table("", "Means, with 95 % intervals", points, point -> point)
-                .numbers("", "passed", point -> point.count(Status.PASS) + "/" + point.runs().size());
+                .numbers(
+                        "",
+                        "passed",
+                        point -> point.count(Status.PASS) + "/" + point.runs().size());
         shown.stream()
                 .limit(BRIEF_METRICS_MAX)
                 .forEach(metric -> means.with(
@@ -216,8 +219,9 @@ public final class SweepReport {
         Point last = points.get(points.size() - 1);
         return points.size() == 1
                 ? "The mean of " + metric + " is " + mean(metric, first) + "."
-                : "The mean of " + metric + " goes from " + mean(metric, first) + " at " + first.point().label()
-                        + " to " + mean(metric, last) + " at " + last.point().label() + ".";
+                : "The mean of " + metric + " goes from " + mean(metric, first) + " at "
+                        + first.point().label() + " to " + mean(metric, last) + " at "
+                        + last.point().label() + ".";
     }
 
     private String mean(String metric, Point point) {

@@ -1,6 +1,5 @@
 package dsim.scenarios.yaml;
 
-import java.util.function.Consumer;
 import com.google.common.collect.ImmutableMap;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Loads the files that a scenario refers to. */
 @FunctionalInterface

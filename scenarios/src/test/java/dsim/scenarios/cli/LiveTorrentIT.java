@@ -1,7 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.console.Inputs;
-import dsim.scenarios.cli.console.Screen;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,7 +11,9 @@ import com.google.common.collect.ImmutableMap;
 import dsim.random.Mix;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.Inputs;
 import dsim.scenarios.cli.console.Invocation;
+import dsim.scenarios.cli.console.Screen;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
@@ -103,7 +103,8 @@ class LiveTorrentIT {
                         directory,
                         ImmutableMap.of(),
                         Invocation.byName(),
-                        AlgorithmRegistry.ofClassPath(), new Inputs()),
+                        AlgorithmRegistry.ofClassPath(),
+                        new Inputs()),
                 args));
         BufferedReader lines = new BufferedReader(reader);
         String line = lines.readLine();

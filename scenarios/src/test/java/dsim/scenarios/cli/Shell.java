@@ -1,14 +1,14 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.console.Inputs;
-import dsim.scenarios.cli.console.Screen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Inputs;
 import dsim.scenarios.cli.console.Invocation;
+import dsim.scenarios.cli.console.Screen;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -94,6 +94,16 @@ final class Shell {
     }
 
     private Console console(PrintWriter out, PrintWriter err) {
-        return new Console(out, err, false, new Screen(false, environment), clock, directory, environment, Invocation.byName(), algorithms.get(), new Inputs());
+        return new Console(
+                out,
+                err,
+                false,
+                new Screen(false, environment),
+                clock,
+                directory,
+                environment,
+                Invocation.byName(),
+                algorithms.get(),
+                new Inputs());
     }
 }

@@ -29,7 +29,10 @@ final class BlockAnswer {
                         Column.words("", "tampered"))
                 .row("payee", ends(payees.get(0)), ends(payees.get(1)))
                 .row("transaction", ends(tampering.oldTxid()), ends(tampering.newTxid()))
-                .row("merkle root", ends(before.header().merkleRoot()), ends(after.header().merkleRoot()))
+                .row(
+                        "merkle root",
+                        ends(before.header().merkleRoot()),
+                        ends(after.header().merkleRoot()))
                 .row("block hash", ends(before.hash()), ends(after.hash()))
                 .row("proof of work", work(before), work(after))
                 .row("nodes", reaction(original), reaction(it.last()))
@@ -48,13 +51,12 @@ final class BlockAnswer {
     static String rejection(Validation validation) {
         ImmutableList<String> causes = validation.findings().stream()
                 .filter(finding -> !finding.reasons().isEmpty())
-                .map(finding ->
-                        switch (finding.rule()) {
-                                    case PROOF_OF_WORK -> "its hash is above the target";
-                                    case SCRIPTS -> "a signature or script no longer fits";
-                                    default -> "it breaks the rule '" + finding.rule().title() + "'";
-                                }
-                                + " (" + finding.reasons().get(0).rejectName() + ")")
+                .map(finding -> switch (finding.rule()) {
+                            case PROOF_OF_WORK -> "its hash is above the target";
+                            case SCRIPTS -> "a signature or script no longer fits";
+                            default -> "it breaks the rule '" + finding.rule().title() + "'";
+                        }
+                        + " (" + finding.reasons().get(0).rejectName() + ")")
                 .collect(ImmutableList.toImmutableList());
         return "Nodes reject the tampered block: " + String.join(", and ", causes) + ".";
     }

@@ -1,7 +1,6 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.base.Ascii;
-import dsim.document.Answer;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -31,6 +30,7 @@ import dsim.algorithms.bitcoin.validation.Finding.Result;
 import dsim.algorithms.bitcoin.validation.Reason;
 import dsim.algorithms.bitcoin.validation.UncheckedRules;
 import dsim.algorithms.bitcoin.validation.Validation;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -170,8 +170,9 @@ final class BlockReport {
         Redirection change = it.tampering().redirection();
         Answer answer = Answer.of(
                 "The original block is valid" + unchecked(validation) + ".",
-                "The change redirects " + Amount.inBitcoins(output(block, change).value()) + " BTC, output "
-                        + change.output() + " of transaction " + change.transaction() + ".",
+                "The change redirects "
+                        + Amount.inBitcoins(output(block, change).value()) + " BTC, output " + change.output()
+                        + " of transaction " + change.transaction() + ".",
                 it.last().isValid() ? verdict : BlockAnswer.rejection(it.last()));
         Answer shown = answer.showing(Facts.of("", "", new Fact("", "hash", block.hash())), beforeAndAfter(it));
         return reactions.map(shown::showing).orElse(shown);
@@ -182,7 +183,9 @@ final class BlockReport {
         return BlockAnswer.beforeAndAfter(
                 it,
                 validation,
-                List.of(Payee.describe(output(block, change).script(), network()), Payee.describe(change.script(), network())));
+                List.of(
+                        Payee.describe(output(block, change).script(), network()),
+                        Payee.describe(change.script(), network())));
     }
 
     private String verdict(TamperedBlock it) {

@@ -1,18 +1,17 @@
 package dsim.algorithms.election.study;
 
-import java.util.stream.Collectors;
-import com.google.common.collect.Multimaps;
-import com.google.common.base.Joiner;
-import dsim.document.Answer;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.algorithms.election.study.ElectionTrial.Role;
+import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Column;
@@ -35,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * The messages that elections cost, measured and by the closed forms.
@@ -143,13 +143,17 @@ record ElectionReport(ImmutableList<Row> rows) {
                 .flatMap(algorithm -> groups(algorithm).stream())
                 .sorted(Comparator.comparingInt(Group::n))
                 .collect(ImmutableListMultimap.toImmutableListMultimap(Group::n, group -> group));
-        Table.Columns<Integer> table = Table.of("", "Messages of one election: mean (best to worst case)", bySize.keySet())
+        Table.Columns<Integer> table = Table.of(
+                        "", "Messages of one election: mean (best to worst case)", bySize.keySet())
                 .numbers("", "nodes", n -> n);
         for (ClosedForms algorithm : algorithms()) {
-            table.numbers("", algorithm.algorithm(), n -> bySize.get(n).stream()
-                    .filter(group -> group.algorithm().equals(algorithm))
-                    .findFirst()
-                    .map(ElectionReport::range));
+            table.numbers(
+                    "",
+                    algorithm.algorithm(),
+                    n -> bySize.get(n).stream()
+                            .filter(group -> group.algorithm().equals(algorithm))
+                            .findFirst()
+                            .map(ElectionReport::range));
         }
         String worst = algorithms().stream()
                 .map(each -> each.worst().formula().replace(' ', '\u00a0') + " (" + each.algorithm() + ")")
@@ -230,7 +234,9 @@ record ElectionReport(ImmutableList<Row> rows) {
         boolean hasGrowth = algorithms().stream().noneMatch(each -> growth(each).equals(Value.NONE));
         return Table.of(
                         "closedForms",
-                        hasGrowth ? "Closed forms, and the measured growth of the worst case: n to the power of" : "Closed forms",
+                        hasGrowth
+                                ? "Closed forms, and the measured growth of the worst case: n to the power of"
+                                : "Closed forms",
                         algorithms())
                 .words("algorithm", "algorithm", ClosedForms::algorithm)
                 .words("best", "best", algorithm -> algorithm.best().formula())

@@ -1,20 +1,19 @@
 package dsim.algorithms.gossip.study;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import dsim.document.Table;
-import dsim.document.Answer;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.Stats;
 import dsim.algorithms.gossip.protocol.Attachment;
+import dsim.document.Answer;
 import dsim.document.Numbers;
-import dsim.document.Paragraphs;
+import dsim.document.Table;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The answer of {@code measure alpha} in words: the exponent of the usual fit, and whether the degrees follow a power law. */
 final class AlphaAnswer {
@@ -48,11 +47,15 @@ final class AlphaAnswer {
         Table.Columns<AttachmentTheory> table =
                 Table.of("", "", report.rules()).words("", "α by the usual fit", AttachmentTheory::title);
         for (int n : report.sizes()) {
-            table.numbers("", "N=" + Numbers.grouped(n), rule -> report.of(rule).stream()
-                    .filter(fit -> fit.n() == n && fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
-                    .findFirst()
-                    .map(fit -> mean(fit.usualAlphas(Scale.CONTINUOUS)))
-                    .orElse("no fit"));
+            table.numbers(
+                    "",
+                    "N=" + Numbers.grouped(n),
+                    rule -> report.of(rule).stream()
+                            .filter(fit -> fit.n() == n
+                                    && fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
+                            .findFirst()
+                            .map(fit -> mean(fit.usualAlphas(Scale.CONTINUOUS)))
+                            .orElse("no fit"));
         }
         return table.build();
     }

@@ -1,7 +1,5 @@
 package dsim.algorithms.gossip.study;
 
-import java.util.List;
-import dsim.reports.stats.Scale;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
@@ -13,8 +11,10 @@ import dsim.document.Series;
 import dsim.reports.chart.TailCharts;
 import dsim.reports.stats.DegreeLaw;
 import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -26,8 +26,7 @@ final class AlphaCharts {
 
     /** The usual fit of every rule against the number of peers, with the claim as thin lines. */
     static Chart usualFits(AlphaReport report) {
-        Chart.Builder chart =
-                Chart.titled("", "α by the usual fit, for each rule", Axis.log("peers N"), Axis.log("α"));
+        Chart.Builder chart = Chart.titled("", "α by the usual fit, for each rule", Axis.log("peers N"), Axis.log("α"));
         for (AttachmentTheory rule : report.rules()) {
             List<DegreeFit> fitted = report.of(rule).stream()
                     .filter(fit -> fit.usualAlphas(Scale.CONTINUOUS).count() > 0)

@@ -276,12 +276,14 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 "notes",
                 "Notes",
                 ImmutableList.of(
-                        "Undecided: another law explains the degrees as well as a power law. Short tail: the best fit covers fewer than "
+                        "Undecided: another law explains the degrees as well as a power law. Short tail: the best fit"
+                                + " covers fewer than "
                                 + PowerLawStudy.TAIL_MIN + " peers.",
-                        "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment gives"
-                                + " a power law for large degrees only, so large samples reject it from a small x_min up.",
-                        "An exponent between 2 and 3 proves nothing: a fit to all degrees gives one for uniform attachment,"
-                                + " too.",
+                        "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment"
+                                + " gives a power law for large degrees only, so large samples reject it from a small"
+                                + " x_min up.",
+                        "An exponent between 2 and 3 proves nothing: a fit to all degrees gives one for uniform"
+                                + " attachment, too.",
                         "Method: A. Clauset, C. R. Shalizi, M. E. J. Newman, SIAM Review 51(4), 2009."
                                 + (fits.stream().allMatch(DegreeFit::isByProtocol)
                                         ? ""

@@ -1,18 +1,17 @@
 package dsim.algorithms.torrent.study;
 
-import com.google.common.collect.Iterables;
-import dsim.document.Numbers;
-import dsim.document.Answer;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Param;
 import dsim.algorithm.Study;
 import dsim.algorithm.Trials;
+import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Document;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Series;
 import dsim.document.Status;
@@ -113,10 +112,11 @@ public final class DistributionStudy {
     }
 
     private static Answer answer(ImmutableList<Point> servers, ImmutableList<Point> swarms) {
-        Point server = Iterables.getLast(servers);
-        Point swarm = Iterables.getLast(swarms);
+        Point server = servers.get(servers.size() - 1);
+        Point swarm = swarms.get(swarms.size() - 1);
         return Answer.of("For " + Numbers.counted(server.nodes(), "node") + ", a server needs "
-                        + Numbers.significant(server.times().mean(), 3) + " times as long as it takes to upload the file once (F/u), and a swarm "
+                        + Numbers.significant(server.times().mean(), 3)
+                        + " times as long as it takes to upload the file once (F/u), and a swarm "
                         + Numbers.significant(swarm.times().mean(), 3) + " times.")
                 .showing(table(servers, swarms));
     }
@@ -174,10 +174,10 @@ public final class DistributionStudy {
                 .toArray();
         return Chart.titled(
                         "curves", "Time until all N nodes have the file", Axis.log("nodes N"), Axis.log("time [F/u]"))
-                .caption(
-                        "If only the server uploads, the time grows in proportion to N. If the nodes also upload to each other,"
-                                + " it levels off a little above F/u, the time in which one node uploads the whole file. Lines"
-                                + " without marks are the least possible times, marks are measured means, with 95 % intervals where the runs give one.")
+                .caption("If only the server uploads, the time grows in proportion to N. If the nodes also upload to"
+                        + " each other, it levels off a little above F/u, the time in which one node uploads the"
+                        + " whole file. Lines without marks are the least possible times, marks are measured"
+                        + " means, with 95 % intervals where the runs give one.")
                 .with(Series.line("server only, least: N F/u_s", x, curve(x, DistributionTrial::serverBound)))
                 .with(Series.line("with peers, least: N F/(u_s + N u)", x, curve(x, DistributionTrial::peerBound)))
                 .with(measured("server only, measured", servers))
@@ -207,13 +207,14 @@ public final class DistributionStudy {
                 "notes",
                 "Notes",
                 ImmutableList.of(
-                        "The server is measured once, since nothing in its runs is random; the peers with 95 % intervals"
-                                + " if there are at least 10 runs (--runs) and enough of them differ.",
-                        "F/u is the time in which a node uploads the file: one hour in the textbook (Kurose, Ross), 134 s in"
-                                + " these runs, with 64 pieces of 256 KiB and u = 1 Mbit/s. The server has u_s = 10 u.",
-                        "The lower bounds assume that the file can be divided without limit. A piece can be passed on only"
-                                + " when it is complete: with 64 pieces and equal uplinks, 1000 nodes need at least"
-                                + " (64 + ⌊log2 1000⌋)/64 = 1.14 (Mundinger, Weber, Weiss)."));
+                        "The server is measured once, since nothing in its runs is random; the peers with 95 %"
+                                + " intervals if there are at least 10 runs (--runs) and enough of them differ.",
+                        "F/u is the time in which a node uploads the file: one hour in the textbook (Kurose, Ross),"
+                            + " 134 s in these runs, with 64 pieces of 256 KiB and u = 1 Mbit/s. The server has u_s ="
+                            + " 10 u.",
+                        "The lower bounds assume that the file can be divided without limit. A piece can be passed on"
+                            + " only when it is complete: with 64 pieces and equal uplinks, 1000 nodes need at least"
+                            + " (64 + ⌊log2 1000⌋)/64 = 1.14 (Mundinger, Weber, Weiss)."));
     }
 
     private static Table data(ImmutableList<Run> runs) {

@@ -1,11 +1,9 @@
 package dsim.scenarios.browser.jdk;
 
-import java.util.stream.Stream;
-import dsim.scenarios.run.EventText;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Actor;
 import dsim.actor.Address;
+import dsim.scenarios.run.EventText;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of the actors of a run. A page runs one scenario at a time. */
@@ -100,7 +99,7 @@ public final class ActorStates implements TraceSink {
             }
             ImmutableMap<String, String> fields = fields(value, depth);
             if (fields.size() <= 1) {
-                return Iterables.getOnlyElement(fields.values(), CONSTANT);
+                return fields.isEmpty() ? CONSTANT : fields.values().asList().get(0);
             }
             return list(fields.entrySet().stream().map(field -> field.getKey() + " " + field.getValue()), depth);
         }

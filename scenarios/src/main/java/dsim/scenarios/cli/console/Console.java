@@ -1,10 +1,10 @@
 package dsim.scenarios.cli.console;
 
-import dsim.reports.print.TextPrinter;
-import dsim.document.Document;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
+import dsim.document.Document;
 import dsim.reports.print.PlainText;
+import dsim.reports.print.TextPrinter;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +78,17 @@ public record Console(
 
     /** This console with the algorithms of further jars. */
     public Console with(AlgorithmJars jars) {
-        return new Console(out, err, isWatched, screen, clock, directory, environment, jars.in(call), jars.load(directory), inputs);
+        return new Console(
+                out,
+                err,
+                isWatched,
+                screen,
+                clock,
+                directory,
+                environment,
+                jars.in(call),
+                jars.load(directory),
+                inputs);
     }
 
     /** A report as text for standard output. */

@@ -39,8 +39,7 @@ public final class Inputs {
                 .map(word -> word.replaceFirst("^--[\\w-]+=", ""))
                 .filter(word -> isSame(directory, word, file))
                 .count();
-        return mentions > (isNamedAsOutput ? 1 : 0)
-                || read.stream().anyMatch(each -> isSame(each, "", file));
+        return mentions > (isNamedAsOutput ? 1 : 0) || read.stream().anyMatch(each -> isSame(each, "", file));
     }
 
     private static boolean isSame(Path directory, String name, Path file) {

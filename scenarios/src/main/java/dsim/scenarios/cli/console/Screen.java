@@ -1,10 +1,7 @@
 package dsim.scenarios.cli.console;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import com.google.common.primitives.Ints;
 import dsim.reports.print.PlainText;
 import dsim.reports.print.TextStyle;
@@ -85,7 +82,7 @@ public final class Screen {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             String size = new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return number(Iterables.getLast(Splitter.on(CharMatcher.whitespace()).split(size.strip())));
+            return number(size.substring(size.indexOf(' ') + 1).strip());
         } catch (IOException e) {
             return Optional.empty();
         }

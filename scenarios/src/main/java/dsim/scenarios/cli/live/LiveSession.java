@@ -153,8 +153,9 @@ final class LiveSession {
             run.listener(misunderstandings);
             interruption.stops(run::stop);
             begin(plan, run, progress);
-            Optional<SpaceTimeRecorder> diagram =
-                    files.hasPage() ? Optional.of(SpaceTimeRecorder.live().narrating(run.scenario())) : Optional.empty();
+            Optional<SpaceTimeRecorder> diagram = files.hasPage()
+                    ? Optional.of(SpaceTimeRecorder.live().narrating(run.scenario()))
+                    : Optional.empty();
             diagram.ifPresent(run::listener);
             log.ifPresent(file -> run.listener(new Narration(run.scenario(), file).listening(run.addresses())));
             long begun = console.clock().read();
@@ -162,7 +163,8 @@ final class LiveSession {
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
-            Optional<String> failure = observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
+            Optional<String> failure =
+                    observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
             retry = failure.filter(what -> !interruption.isWanted()).flatMap(what -> observer.retryWith());
             if (retry.isPresent()) {
                 return ExitCode.UNREACHABLE;

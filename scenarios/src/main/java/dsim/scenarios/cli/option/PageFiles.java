@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 record PageFiles(Console console, ResultFile page, PageProgram program, boolean hasCsv) {
 
     void write(Document report) {
-        String before = page.content().map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+        String before = page.content()
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElse("");
         Map<String, byte[]> data = new LinkedHashMap<>();
         data.put(".json", JsonPrinter.print(report).getBytes(StandardCharsets.UTF_8));
         if (hasCsv) {
@@ -35,7 +37,9 @@ record PageFiles(Console console, ResultFile page, PageProgram program, boolean 
     private void writeBeside(String ending, byte[] bytes, String pageBefore) {
         ResultFile usual = page.withEnding(ending);
         ResultFile file = usual;
-        for (int number = 2; file.isTakenUnless(old -> pageBefore.contains(hash(old)) || Arrays.equals(old, bytes)); number++) {
+        for (int number = 2;
+                file.isTakenUnless(old -> pageBefore.contains(hash(old)) || Arrays.equals(old, bytes));
+                number++) {
             file = page.withEnding("-" + number + ending);
         }
         String outcome = file.store(bytes);

@@ -35,27 +35,37 @@ final class Remedies {
         if (name.endsWith(".py")) {
             throw refusal(
                     console,
-                    "'" + name + "' is a Python program. It needs a scenario, a YAML file with a line such as nodes: {p: {python: "
+                    "'" + name
+                            + "' is a Python program. It needs a scenario, a YAML file with a line such as nodes: {p:"
+                            + " {python: "
                             + file.getFileName() + ", count: 3}}. This creates an example:",
-                    "new", "python", "lab");
+                    "new",
+                    "python",
+                    "lab");
         } else if (name.endsWith(".java") || name.endsWith(".class")) {
             throw refusal(
                     console,
-                    "'" + name + "' is Java code. dsim runs Java algorithms that are written as actors. This creates a project with one:",
-                    "new", "algorithm", "broadcast");
+                    "'" + name
+                            + "' is Java code. dsim runs Java algorithms that are written as actors. This creates a"
+                            + " project with one:",
+                    "new",
+                    "algorithm",
+                    "broadcast");
         } else if (name.endsWith(".jar")) {
             throw refusal(console, "'" + name + "' is a jar. This lists its scenarios:", "--algorithms", name, "list");
         } else if (beginning(file).matches("(?s)\\s*(\\{\\s*\"title\"\\s*:|<!DOCTYPE html).*")) {
             throw refusal(
                     console,
-                    "'" + name + "' is a report, not a scenario. The command that repeats its run is in it, under \"next\" or"
-                            + " \"Reproduce\". This lists the shipped scenarios:",
+                    "'" + name
+                            + "' is a report, not a scenario. The command that repeats its run is in it, under"
+                            + " \"next\" or \"Reproduce\". This lists the shipped scenarios:",
                     "list");
         }
     }
 
     private static UsageException refusal(Console console, String sentence, String... arguments) {
-        return new UsageException(sentence, ImmutableList.of(console.call().with(arguments).toString()));
+        return new UsageException(
+                sentence, ImmutableList.of(console.call().with(arguments).toString()));
     }
 
     private static String beginning(Path file) {
@@ -79,14 +89,20 @@ final class Remedies {
             return source.read(scenario, Overrides.none()).scenario().stream()
                     .flatMap(valid -> paths(valid, name))
                     .map(path -> path + "=" + value)
-                    .filter(set -> at >= 0 && source.read(scenario, new Overrides(ImmutableList.of(set), Optional.empty(), console.environment()))
-                            .scenario()
-                            .isPresent())
+                    .filter(set -> at >= 0
+                            && source.read(
+                                            scenario,
+                                            new Overrides(
+                                                    ImmutableList.of(set), Optional.empty(), console.environment()))
+                                    .scenario()
+                                    .isPresent())
                     .findFirst()
                     .map(set -> {
                         arguments.subList(at, at + wrong.size()).clear();
                         arguments.addAll(at, List.of("--set", set));
-                        return console.call().with(ImmutableList.copyOf(arguments)).toString();
+                        return console.call()
+                                .with(ImmutableList.copyOf(arguments))
+                                .toString();
                     });
         } catch (UsageException e) {
             return Optional.empty(); // there is no such scenario
@@ -95,10 +111,13 @@ final class Remedies {
 
     /** Where a name may belong; in larger groups first. */
     private static Stream<String> paths(Scenario scenario, String name) {
-        List<Group> groups = Lists.reverse(ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups()));
+        List<Group> groups =
+                Lists.reverse(ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups()));
         String key = name.matches("n|nodes|peers|size") ? "count" : name;
         return Stream.concat(
                 Stream.of("network." + key, "stop." + key, "chaos." + key),
-                groups.stream().flatMap(group -> Stream.of("nodes." + group.name() + "." + key, "nodes." + group.name() + ".params." + key)));
+                groups.stream()
+                        .flatMap(group -> Stream.of(
+                                "nodes." + group.name() + "." + key, "nodes." + group.name() + ".params." + key)));
     }
 }

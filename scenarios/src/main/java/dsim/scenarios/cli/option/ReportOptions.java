@@ -3,7 +3,6 @@ package dsim.scenarios.cli.option;
 import dsim.document.Document;
 import dsim.document.Listing;
 import dsim.reports.print.CsvPrinter;
-import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;

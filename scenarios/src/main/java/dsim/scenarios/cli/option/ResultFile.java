@@ -1,7 +1,5 @@
 package dsim.scenarios.cli.option;
 
-import java.util.function.Predicate;
-import java.util.Optional;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
@@ -12,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * An output file of a command. It is written atomically, and replacing an existing file is reported. Devices and pipes are written
@@ -55,7 +55,8 @@ public final class ResultFile {
 
     private void refuseInput() {
         if (console.inputs().contain(file, console.directory(), true)) {
-            throw new UsageException("'" + asked + "' is also an input of this command, and is not replaced: choose another name");
+            throw new UsageException(
+                    "'" + asked + "' is also an input of this command, and is not replaced: choose another name");
         }
     }
 

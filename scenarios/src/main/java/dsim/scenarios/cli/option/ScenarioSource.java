@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.option;
 
-import java.util.List;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
@@ -18,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -68,9 +68,13 @@ public final class ScenarioSource {
             throw overrides.set().stream()
                     .map(set -> set.split("=", 2))
                     .filter(set -> set.length == 2 && !set[0].contains("."))
-                    .flatMap(set -> Remedies.setting(console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1])).stream())
+                    .flatMap(set ->
+                            Remedies.setting(
+                                    console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1]))
+                                    .stream())
                     .findFirst()
-                    .map(command -> new UsageException("--set needs the whole path of a value:", ImmutableList.of(command)))
+                    .map(command ->
+                            new UsageException("--set needs the whole path of a value:", ImmutableList.of(command)))
                     .orElse(e);
         }
     }

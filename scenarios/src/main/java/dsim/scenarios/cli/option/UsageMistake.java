@@ -1,15 +1,14 @@
 package dsim.scenarios.cli.option;
 
-import java.util.Locale;
-import dsim.scenarios.cli.console.UsageException;
-import com.google.common.collect.ImmutableMap;
-import java.util.List;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Suggestions;
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +43,8 @@ public final class UsageMistake implements IParameterExceptionHandler {
                 ? remedy(command, unmatched.getUnmatched())
                 : Optional.empty();
         if (remedy.isPresent()) {
-            return console.refuse(new UsageException(sentence.replaceFirst("\\. .*", "") + ". Try:", ImmutableList.of(remedy.get())));
+            return console.refuse(
+                    new UsageException(sentence.replaceFirst("\\. .*", "") + ". Try:", ImmutableList.of(remedy.get())));
         }
         int exitCode = console.refuse(sentence);
         console.err().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
@@ -57,12 +57,19 @@ public final class UsageMistake implements IParameterExceptionHandler {
         List<String> arguments = console.inputs().arguments();
         if (command.getCommandName().equals("measure")) {
             return command.getSubcommands().entrySet().stream()
-                    .filter(study -> String.join(" ", study.getValue().getCommandSpec().usageMessage().description())
+                    .filter(study -> String.join(
+                                    " ",
+                                    study.getValue()
+                                            .getCommandSpec()
+                                            .usageMessage()
+                                            .description())
                             .toLowerCase(Locale.ROOT)
                             .contains(first))
                     .findFirst()
                     .map(study -> console.call().with("measure", study.getKey()).toString());
-        } else if (!first.startsWith("--") || arguments.size() < 2 || command.getCommandSpec().findOption("--set") == null) {
+        } else if (!first.startsWith("--")
+                || arguments.size() < 2
+                || command.getCommandSpec().findOption("--set") == null) {
             return Optional.empty();
         }
         List<String> wrong = words.subList(0, first.contains("=") ? 1 : Math.min(2, words.size()));

@@ -100,7 +100,8 @@ public final class ReplayReport {
                 summary,
                 ImmutableList.<Section>builder()
                         .addAll(sections)
-                        .add(divergence.answer()
+                        .add(divergence
+                                .answer()
                                 .showing(sections.stream()
                                         .filter(Listing.class::isInstance)
                                         .toArray(Section[]::new)))
