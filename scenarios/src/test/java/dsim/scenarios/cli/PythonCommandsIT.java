@@ -97,7 +97,7 @@ class PythonCommandsIT {
             python: a.py, count: 501                         | at most 500 nodes
             python: a.py, cwd: x                             | no such directory
             python: a.py, host: "x:80"                       | without a port
-            python: a.py, watch: [{line: "(", leader: self}] | invalid regular expression
+            python: a.py, watch: [{line: "(", leader: $1}]   | invalid regular expression
             python: a.py, watch: [{line: x, leader: $1}]     | no group for $1
             run: bully, port: 80                             | no group has 'python'
             """)
