@@ -80,7 +80,7 @@ class DocsTest {
     @ParameterizedTest
     @MethodSource("pages")
     void showCommandsThatWork(Page page) throws IOException {
-        if (page.text().contains("scenarios/target/dsim new python")) {
+        if (page.text().contains("dsim new python")) {
             PythonLab.assumePython();
         }
         if (page.text().contains("--algorithms " + FirstAlgorithm.JAR)) {

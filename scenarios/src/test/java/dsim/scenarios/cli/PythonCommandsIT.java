@@ -109,7 +109,13 @@ class PythonCommandsIT {
 
     @Tag("proof")
     @ParameterizedTest
-    @CsvSource({"bully, both lead", "berkeley, ValueError", "subscriber, changed size during iteration"})
+    @CsvSource({
+        "bully, both lead",
+        "berkeley, ValueError",
+        "subscriber, changed size during iteration",
+        "mutex, still held it",
+        "store, no order explains"
+    })
     void findTheDefectOfEachExample(String example, String defect) {
         lab.dsim("new python e --example " + example).assertSays(0);
 
