@@ -256,7 +256,7 @@ final class NetworkFormat {
     private static Optional<ImmutableList<Duration>> measured(
             String file, Optional<String> column, SourceRange place, Scope scope) {
         try {
-            byte[] bytes = read(file, place.origin(), scope.files());
+            byte[] bytes = scope.files().read(path(file, place.origin(), scope.files()));
             if (bytes.length > ResourceLoader.MOST_BYTES) {
                 return scope.refuse(place, "this file exceeds the limit of 16 MiB");
             }
@@ -271,12 +271,28 @@ final class NetworkFormat {
         }
     }
 
-    /** Reads a file beside the scenario that names it, or else in the working directory. */
-    private static byte[] read(String file, Source scenario, ResourceLoader files) throws IOException {
+    /** The path of a file from the working directory: beside the scenario that names it if it is there, or else as given. */
+    private static String path(String file, Source scenario, ResourceLoader files) {
+        String beside = scenario.kind() == Source.Kind.FILE ? ScenarioTree.beside(scenario.name(), file) : file;
         try {
-            return files.read(scenario.kind() == Source.Kind.FILE ? ScenarioTree.beside(scenario.name(), file) : file);
+            files.read(beside);
+            return beside;
         } catch (IOException e) {
-            return files.read(file);
+            return file;
+        }
+    }
+
+    /** Gives the files of latencies in a scenario their paths, so that it can be saved in the working directory. */
+    static void resolveFiles(Tree tree, ResourceLoader files) {
+        if (tree instanceof Tree.Listing list) {
+            list.items().forEach(item -> resolveFiles(item, files));
+        } else if (tree instanceof Tree.Mapping mapping) {
+            Optional<String> file = mapping.text(FILE.name());
+            if (file.isPresent() && mapping.text("dist").equals(Optional.of("empirical"))) {
+                SourceRange place = mapping.valuePlace(FILE.name());
+                mapping.put(FILE.name(), place, new Tree.Leaf(place, path(file.get(), place.origin(), files), true));
+            }
+            mapping.entries().values().forEach(entry -> resolveFiles(entry.value(), files));
         }
     }
 }

@@ -94,6 +94,9 @@ public final class ScenarioReader {
         Tree.Mapping written = tree.copy();
         Optional<Scenario> scenario = format.read(name, tree, new Scope(diagnostics, files, endpoints));
         tryVariations(name, written, files, diagnostics);
+        if (scenario.isPresent()) {
+            NetworkFormat.resolveFiles(written, files);
+        }
         return scenario.isEmpty() || !diagnostics.isClean()
                 ? ParseResult.broken(diagnostics)
                 : new ParseResult(

@@ -180,7 +180,7 @@ class ArbitrageCommandsIT {
                 feed.send(new DatagramPacket(late, late.length, InetAddress.getLoopbackAddress(), port));
             }
 
-            said.get().assertSays(ExitCode.OK, "detector receives only expired quotes", "use --clock feed");
+            said.get().assertSays(ExitCode.UNREACHABLE, "detector receives only expired quotes", "use --clock feed");
         }
     }
 

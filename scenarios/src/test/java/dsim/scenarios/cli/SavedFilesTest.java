@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,26 @@ class SavedFilesTest {
         assertEquals(
                 digest(TASK + "network: {latency: {dist: empirical, values: [40ms]}}", ""),
                 digest("use: lab/base.yaml", ""));
+    }
+
+    @Test
+    void keepsTheFileOfLatenciesInAFailingScenario() throws IOException {
+        Files.createDirectory(directory.resolve("lab"));
+        write("lab/delays.txt", "40ms");
+        write(
+                "lab/s.yaml",
+                TASK
+                        + "network: {latency: {dist: empirical, file: delays.txt}}\n"
+                        + "expect: [{sometimes: election-restarted}]");
+
+        dsim("hunt lab/s.yaml --seeds 1..1").assertSays(1);
+
+        try (Stream<Path> files = Files.walk(directory)) {
+            Path saved = files.filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("lab/s.yaml"))
+                    .findFirst()
+                    .orElseThrow();
+            dsim("check " + directory.relativize(saved)).assertSays(0);
+        }
     }
 
     @Test
