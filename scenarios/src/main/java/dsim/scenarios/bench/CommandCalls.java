@@ -1,8 +1,10 @@
 package dsim.scenarios.bench;
 
 import com.google.common.collect.ImmutableList;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -27,6 +29,7 @@ final class CommandCalls implements Workload.Execution {
     private static final Pattern PAUSE = Pattern.compile("Pause .* ([0-9.]+)ms");
 
     private static final Path FILE = Path.of("bench.yaml");
+    private static final String NO_VARIATIONS = "--no-variations";
     private static final int TEN_THOUSAND = 10_000;
 
     /** The leader of a group crashes; all higher nodes answer the election. */
@@ -91,15 +94,32 @@ final class CommandCalls implements Workload.Execution {
     }
 
     static CommandCalls pythonHunt(Engine engine, int seeds) {
-        return new CommandCalls(
-                engine,
-                ImmutableList.of("hunt", example(engine, "chaos.yaml"), "--seeds", "1.." + seeds, "--no-shrink"),
-                seeds);
+        return new CommandCalls(engine, hunt(engine, "--seeds", "1.." + seeds, "--no-shrink"), seeds);
     }
 
     static CommandCalls pythonShrink(Engine engine, int seeds) {
-        return new CommandCalls(
-                engine, ImmutableList.of("hunt", example(engine, "chaos.yaml"), "--seeds", "30.." + (29 + seeds)), 1);
+        return new CommandCalls(engine, hunt(engine, "--seeds", "30.." + (29 + seeds)), 1);
+    }
+
+    /** The arguments of a hunt with the same runs in every build. Release 0.2.0 has no variations, and no such option. */
+    private static ImmutableList<String> hunt(Engine engine, String... options) {
+        ImmutableList.Builder<String> arguments = ImmutableList.<String>builder()
+                .add("hunt", example(engine, "chaos.yaml"))
+                .add(options);
+        try {
+            Process help = new CommandCalls(engine, ImmutableList.of("hunt", "--help"), 1)
+                    .command
+                    .redirectOutput(ProcessBuilder.Redirect.PIPE)
+                    .start();
+            try (BufferedReader lines = help.inputReader(StandardCharsets.UTF_8)) {
+                if (lines.lines().anyMatch(line -> line.contains(NO_VARIATIONS))) {
+                    arguments.add(NO_VARIATIONS);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return arguments.build();
     }
 
     static CommandCalls pythonSpin(Engine engine, int threads) {
