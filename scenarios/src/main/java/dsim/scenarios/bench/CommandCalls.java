@@ -67,7 +67,7 @@ final class CommandCalls implements Workload.Execution {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         this.command.environment().merge("DSIM_JAVA_OPTS", LOG_COLLECTIONS, (set, log) -> set + " " + log);
         this.operations = operations;
-        this.mayFindFailure = arguments.get(0).equals("hunt");
+        this.mayFindFailure = arguments.get(0).matches("hunt|grade");
     }
 
     /** Runs {@code gossip-ten-thousand} for that size, and an election among all nodes for any other. */
@@ -120,6 +120,16 @@ final class CommandCalls implements Workload.Execution {
             throw new UncheckedIOException(e);
         }
         return arguments.build();
+    }
+
+    static CommandCalls pythonGrade(Engine engine, int students) {
+        ImmutableList.Builder<String> arguments =
+                ImmutableList.<String>builder().add("grade", example(engine, "lab.yaml"), "--fresh");
+        for (int i = 1; i <= students; i++) {
+            new CommandCalls(engine, ImmutableList.of("new", "python", "student" + i), 1).advance();
+            arguments.add("student" + i);
+        }
+        return new CommandCalls(engine, arguments.build(), students);
     }
 
     static CommandCalls pythonSpin(Engine engine, int threads) {

@@ -37,6 +37,9 @@ public enum Workload {
     /** 'hunt' of that example with N seeds from 30 on, of which the third fails, with shrinking. */
     PYTHON_SHRINK("hunt", false, CommandCalls::pythonShrink, 6),
 
+    /** 'grade' of N students who have handed in that example, with 20 seeds each. */
+    PYTHON_GRADE("student", false, CommandCalls::pythonGrade, 30),
+
     /** 'run' of a Python program with N threads, each of which polls the clock for 0.8 s. */
     PYTHON_SPIN("run", false, CommandCalls::pythonSpin, 20),
 

@@ -45,7 +45,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "WORKLOAD",
             arity = "0..*",
             description = "hold, phold, flood, timers, stream, run, sweep, arbitrage, memory or seeds (default: all"
-                    + " these); python-run, python-hunt, python-shrink or python-spin.")
+                    + " these); python-run, python-hunt, python-shrink, python-grade or python-spin.")
     private List<String> words = new ArrayList<>();
 
     @Option(
