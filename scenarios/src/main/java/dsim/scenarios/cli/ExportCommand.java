@@ -80,9 +80,8 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             required = true,
             paramLabel = "FORMAT",
-            description =
-                    "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay, animation (its"
-                            + " links, as GraphML), or scenario (a model of a live run).")
+            description = "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its"
+                    + " links, as GraphML), or scenario (a model of a live run).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")

@@ -10,7 +10,6 @@ import dsim.network.Latency;
 import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.network.Order;
-import dsim.random.Mix;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.model.LinkChange;
 import dsim.scenarios.model.LinkRule;
@@ -36,6 +35,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.commons.math3.special.Erf;
 
 /** The format of {@code network:}. */
 final class NetworkFormat {
@@ -59,9 +59,6 @@ final class NetworkFormat {
             Parameter.of("file", ValueTypes.maybe(ValueTypes.TEXT), "file with a measured latency in each line");
     private static final Parameter<Optional<String>> COLUMN =
             Parameter.of("column", ValueTypes.maybe(ValueTypes.TEXT), "its column, by name or number from 1");
-
-    /** The number of draws by which the real mean of a latency is estimated. */
-    private static final int DRAWS = 4096;
 
     private static final ValueType<Latency> DISTRIBUTION = new VariantType<>(
             "a latency such as 5ms..20ms",
@@ -183,16 +180,17 @@ final class NetworkFormat {
     /** Warns if so many draws are cut at 0 that the real mean is more than a tenth above the stated one. */
     private static Optional<Latency> normal(Values given, Tree.Mapping mapping, Scope scope) {
         Latency latency = Latency.normal(given.get(MEAN), given.get(DEVIATION));
-        double sum = 0;
-        for (int draw = 1; draw <= DRAWS; draw++) {
-            sum += (double) latency.nanos(Mix.finish(draw));
-        }
-        if (sum / DRAWS > 1.1 * given.get(MEAN).toNanos() + 1) {
+        double mean = given.get(MEAN).toNanos();
+        double deviation = given.get(DEVIATION).toNanos();
+        double z = Math.min(10, mean / Math.max(1, deviation));
+        double realMean = mean * Erf.erfc(-z / StrictMath.sqrt(2)) / 2
+                + deviation * StrictMath.exp(-z * z / 2) / StrictMath.sqrt(2 * Math.PI);
+        if (realMean > 1.1 * mean) {
             scope.diagnostics()
                     .warning(
                             mapping.place(),
                             "a latency cannot be negative, so the real mean is about "
-                                    + Numbers.significant(sum / DRAWS / 1e6, 2)
+                                    + Numbers.significant(realMean / 1e6, 2)
                                     + "ms. Use a smaller deviation, or dist: lognormal");
         }
         return Optional.of(latency);

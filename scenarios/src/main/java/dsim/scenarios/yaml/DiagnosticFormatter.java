@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * Formats diagnostics for the terminal: for each source their number, then each with its position, the source line, and
- * carets under the part that it concerns. Lines are at most {@value #WIDTH} characters wide, except for long file names.
+ * carets under the part that it concerns. Lines are of a limited width, except for long file names.
  */
 public final class DiagnosticFormatter {
 
@@ -25,7 +25,11 @@ public final class DiagnosticFormatter {
 
     private static final String CUT = "...";
 
-    private DiagnosticFormatter() {}
+    private final int width;
+
+    private DiagnosticFormatter(int width) {
+        this.width = width;
+    }
 
     /**
      * Formats diagnostics. The result ends with a line end; it is empty if there are none.
@@ -33,14 +37,20 @@ public final class DiagnosticFormatter {
      * @param noun the word for one of them, such as {@code warning}
      */
     public static String of(Collection<Diagnostic> problems, String noun) {
+        return of(problems, noun, WIDTH);
+    }
+
+    /** As {@link #of(Collection, String)}, for lines of any width. */
+    public static String of(Collection<Diagnostic> problems, String noun, int width) {
+        DiagnosticFormatter formatter = new DiagnosticFormatter(width);
         ImmutableListMultimap<String, Diagnostic> byOrigin =
                 Multimaps.index(problems, problem -> problem.place().origin().name());
         return byOrigin.asMap().entrySet().stream()
-                .map(each -> block(each.getKey(), ImmutableList.copyOf(each.getValue()), noun))
+                .map(each -> formatter.block(each.getKey(), ImmutableList.copyOf(each.getValue()), noun))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String block(String name, ImmutableList<Diagnostic> all, String noun) {
+    private String block(String name, ImmutableList<Diagnostic> all, String noun) {
         ImmutableList<Diagnostic> shown = all.subList(0, Math.min(SHOWN, all.size()));
         int lineWidth = 0;
         int columnWidth = 0;
@@ -79,19 +89,19 @@ public final class DiagnosticFormatter {
         return problem.place().origin().kind() == Source.Kind.FILE;
     }
 
-    private static void append(StringBuilder text, String where, Diagnostic problem) {
-        Excerpt excerpt = Excerpt.of(problem.place(), WIDTH - where.length());
+    private void append(StringBuilder text, String where, Diagnostic problem) {
+        Excerpt excerpt = Excerpt.of(problem.place(), width - where.length());
         String margin = " ".repeat(where.length());
         String carets = margin + " ".repeat(excerpt.indent) + "^".repeat(excerpt.length);
         text.append((where + excerpt.line).stripTrailing()).append('\n').append(carets);
-        int room = WIDTH - carets.length() - 1;
+        int room = width - carets.length() - 1;
         String sentence = Excerpt.printable(problem.sentence());
         if (sentence.codePointCount(0, sentence.length()) <= room) {
             text.append(' ').append(sentence).append('\n');
         } else if (room >= SENTENCE_MIN) {
             text.append(' ').append(wrapped(sentence, room, " ".repeat(carets.length() + 1)));
         } else {
-            text.append('\n').append(margin).append(wrapped(sentence, WIDTH - margin.length(), margin));
+            text.append('\n').append(margin).append(wrapped(sentence, width - margin.length(), margin));
         }
     }
 

@@ -80,7 +80,7 @@ class BrowserIT {
           const says = async pattern => {
             while (!pattern.test(report.querySelector('.says').textContent)) await new Promise(next => setTimeout(next, 50));
           };
-          await says(/^Click a message/);
+          await says(/^Click a node/);
           report.querySelector('[name=fault]').value = '{lose: p1->p2 Election#1}';
           report.querySelector('form').requestSubmit();
           await says(/differ|problem|failed/);

@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Opens reports in Chromium, where it is installed, and uses the diagram as a reader does. */
+/** Opens reports in Chromium, where it is installed, and uses the player and the diagram as a reader does. */
 class DiagramIT {
 
     private static final Optional<Path> BROWSER = Stream.of("chromium", "chromium-browser", "google-chrome")
@@ -34,15 +37,16 @@ class DiagramIT {
 
     /** Runs the actions, one in each frame, and leaves what they return in the page. */
     private static final String READER = """
-            const press = key => document.querySelector('canvas').dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
-            const visible = () => diagrams[0].visible();
-            const wait = setInterval(() => {
-              if ([...document.querySelectorAll('canvas')].filter(each => each.hasAttribute('aria-label')).length === diagrams.length) {
-                clearInterval(wait);
-                document.body.textContent = 'RESULT' + JSON.stringify([ACTIONS].map(action => action())) + 'END';
-              }
-            }, 20);
-            """;
+        const press = key => document.querySelector('.plot canvas').dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
+        const drawnAt = seconds => (diagrams[0].player.seek(seconds * 1e9), diagrams[0].player.drawn());
+        const visible = () => diagrams[0].visible();
+        const wait = setInterval(() => {
+          if ([...document.querySelectorAll('.plot canvas')].filter(each => each.hasAttribute('aria-label')).length === diagrams.length) {
+            clearInterval(wait);
+            document.body.textContent = 'RESULT' + JSON.stringify([ACTIONS].map(action => action())) + 'END';
+          }
+        }, 20);
+        """;
 
     @TempDir
     private Path directory;
@@ -76,7 +80,8 @@ class DiagramIT {
                         "--no-sandbox",
                         "--disable-gpu",
                         "--user-data-dir=" + directory.resolve("profile"),
-                        "--window-size=1300,900",
+                        "--force-prefers-reduced-motion",
+                        "--window-size=1366,900",
                         "--virtual-time-budget=20000",
                         "--dump-dom",
                         file.toUri().toString())
@@ -142,6 +147,73 @@ class DiagramIT {
         assertEquals(seen.get(0).get("centre"), seen.get(1).get("centre"));
         assertEquals("p3 receives p5->p3 Ok#1", seen.get(0).get("selected").asString());
         assertEquals("p5->p4 Ok#1 is lost: loss", seen.get(1).get("selected").asString());
+    }
+
+    /** The oracle is the event log: a message is on its way from its sending to its delivery. */
+    @Test
+    void playsWhatTheEventLogSays() throws IOException, InterruptedException {
+        shell.run("run", "bully-leader-crash", "--out", "run", "--log", "json", "--html", "run.html");
+        long nanos = 8_585_000_000L;
+        Map<String, String> onTheirWay = new TreeMap<>();
+        for (String line : Files.readAllLines(directory.resolve("run/events.jsonl"))) {
+            JsonNode event = new ObjectMapper().readTree(line);
+            if (event.get("at").asLong() > nanos) {
+                break;
+            } else if (event.get("kind").asString().equals("send")) {
+                onTheirWay.put(
+                        event.get("message").asString(),
+                        event.get("node").asString() + "->" + event.get("peer").asString() + " "
+                                + event.get("type").asString());
+            } else if (event.get("kind").asString().matches("deliver|drop")) {
+                onTheirWay.remove(event.get("message").asString());
+            }
+        }
+
+        JsonNode seen = open("run.html", "diagrams[0].player.drawn()", "drawnAt(8.585)");
+
+        assertFalse(seen.get(0).get("isPlaying").asBoolean(), "no autoplay with reduced motion");
+        assertEquals("8.578 s: p6 leads", seen.get(1).get("caption").asString());
+        assertEquals("[\"leader\"]", seen.get(1).at("/nodes/5/roles").toString());
+        assertEquals("down", seen.get(1).at("/nodes/6/outage").asString());
+        assertFalse(onTheirWay.isEmpty());
+        assertEquals(
+                new TreeSet<>(onTheirWay.values()),
+                seen.get(1)
+                        .get("messages")
+                        .valueStream()
+                        .filter(message -> !message.get("isLost").asBoolean())
+                        .map(message -> message.get("identity").asString().replaceFirst("#.*", ""))
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Test
+    void stepsFromOneEventThatMattersToTheNext() throws IOException, InterruptedException {
+        shell.run("run", "bully-leader-crash", "--html", "run.html");
+
+        JsonNode seen = open("run.html", "(drawnAt(4), press('.'), diagrams[0].player.drawn())");
+
+        assertEquals(5e9, seen.get(0).get("nanos").asDouble(), 1);
+        assertEquals(
+                "5.000 s: p7 crashes; no node leads", seen.get(0).get("caption").asString());
+    }
+
+    @Test
+    void setsThePartsOfAPartitionApart() throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("split.yaml"), """
+            stop: {at: 20s}
+            network: {latency: 5ms}
+            nodes: {p: {run: bully, count: 4}}
+            faults: [{at: 5s, partition: [[p1, p3], [p2, p4]], for: 10s}]
+            """);
+        shell.run("run", "split.yaml", "--html", "split.html");
+
+        JsonNode x = open("split.html", "drawnAt(12).nodes.map(node => node.point[0])")
+                .get(0);
+
+        assertTrue(
+                Math.max(x.get(0).asDouble(), x.get(2).asDouble())
+                        < Math.min(x.get(1).asDouble(), x.get(3).asDouble()),
+                x.toString());
     }
 
     private static TreeSet<String> messages(JsonNode visible) {

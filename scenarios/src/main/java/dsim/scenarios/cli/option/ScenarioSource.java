@@ -81,7 +81,7 @@ public final class ScenarioSource {
 
     /** Reports errors and warnings. */
     public ParseResult valid(ParseResult reading) {
-        console.err().print(reading.problemReport() + (hasWarned ? "" : reading.warningReport()));
+        console.err().print(reading.report(!hasWarned, console.screen().width()));
         hasWarned = true;
         if (reading.scenario().isEmpty()) {
             throw new UsageException("");

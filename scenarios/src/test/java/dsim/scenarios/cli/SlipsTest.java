@@ -1,0 +1,95 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first slips of a new user lose nothing, and are answered with a command that works. */
+class SlipsTest {
+
+    private static final String SCENARIO = "stop: {at: 2s}\nnodes: {p: {run: bully, count: 3}}\n";
+
+    @TempDir
+    private Path directory;
+
+    private Shell.Said run(String command) {
+        return Shell.in(directory).run(command.split(" "));
+    }
+
+    @Test
+    void keepsAnInputThatIsNamedAsOutput() throws IOException {
+        Path file = Files.writeString(directory.resolve("lab.yaml"), SCENARIO);
+
+        run("run lab.yaml --csv ./lab.yaml").assertSays(ExitCode.USAGE, "is also an input");
+
+        assertEquals(SCENARIO, Files.readString(file));
+    }
+
+    @Test
+    void keepsAFileThatTheScenarioReads() throws IOException {
+        Path file = Files.writeString(directory.resolve("delays.csv"), "5ms\n7ms\n");
+        Files.writeString(
+                directory.resolve("lab.yaml"), SCENARIO + "network: {latency: {dist: empirical, file: delays.csv}}");
+
+        run("run lab.yaml --csv delays.csv").assertSays(ExitCode.USAGE, "is also an input");
+
+        assertEquals("5ms\n7ms\n", Files.readString(file));
+    }
+
+    @Test
+    void replacesOnlyItsOwnSideFiles() throws IOException {
+        Path notes = Files.writeString(directory.resolve("run.csv"), "my notes\n");
+
+        run("run bully-leader-crash --seed 1 --html run.html").assertSays(ExitCode.OK, "run.csv is kept");
+        run("run bully-leader-crash --seed 2 --html run.html")
+                .assertSays(ExitCode.OK, "run.json replaced", "run-2.csv replaced");
+
+        assertEquals("my notes\n", Files.readString(notes));
+        assertFalse(Files.exists(directory.resolve("run-3.csv")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run bully-leader-crash --set loss=5%, dsim run bully-leader-crash --set network.loss=5%",
+        "run bully-leader-crash --nodes 10, dsim run bully-leader-crash --set nodes.p.count=10",
+        "run bully-leader-crash --probe-every=2s, dsim run bully-leader-crash --set nodes.p.params.probe-every=2s",
+        "measure gossip, dsim measure alpha",
+        "run lab.py, dsim new python lab",
+        "run Lab.java, dsim new algorithm broadcast",
+        "run report.json, dsim list"
+    })
+    void answersWithACommand(String slip, String remedy) throws IOException {
+        Files.writeString(directory.resolve("lab.py"), "import socket\n");
+        Files.writeString(directory.resolve("Lab.java"), "class Lab {}\n");
+        Files.writeString(directory.resolve("report.json"), "{\n  \"title\": \"a run\"\n}\n");
+
+        Shell.Said said = run(slip);
+
+        assertEquals(ExitCode.USAGE, said.exitCode());
+        assertTrue(said.err().endsWith("  " + remedy + "\n"), said.err());
+    }
+
+    @Test
+    void saysHowToGetManySeeds() {
+        run("sweep bully-leader-crash --seeds 1000").assertSays(ExitCode.OK, "write --seeds 1..1000");
+    }
+
+    /** Cut at 0, the mean is μ Φ(μ/σ) + σ φ(μ/σ) = 5.07 ms. */
+    @Test
+    void warnsOfALatencyWithAnotherMean() throws IOException {
+        Files.writeString(
+                directory.resolve("lab.yaml"),
+                SCENARIO + "network: {latency: {dist: normal, mean: 2ms, deviation: 10ms}}");
+
+        run("check lab.yaml").assertSays(ExitCode.OK, "the real mean is about 5.1ms");
+    }
+}
