@@ -94,7 +94,7 @@ public final class Arbitrage implements AlgorithmProvider {
     private static String answer(Function<String, Measurement> metric) {
         long found = (long) metric.apply("arbitrage.opportunities").value().orElse(0);
         OptionalDouble recall = metric.apply("arbitrage.recall").value();
-        return "The detector finds " + (found == 0 ? "no profitable cycle" : Numbers.counted(found, "profitable cycle"))
+        return "The detector finds " + (found == 0 ? "no opportunity" : Numbers.counted(found, "profitable cycle"))
                 + " in "
                 + Numbers.counted(
                         (long) metric.apply("arbitrage.quotes").value().orElse(0), "valid quote")

@@ -163,7 +163,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         boolean isAnimation = format.equals(ANIMATION);
         SpaceTimeRecorder recorder = SpaceTimeRecorder.of(
-                isAnimation ? new EventFilter(Range.closed(0L, last), filter.nodes(), filter.types()) : filter,
+                isAnimation ? new EventFilter(Range.atLeast(0L), filter.nodes(), filter.types()) : filter,
                 named.isLive());
         RunResult result = execute(named, recorder);
         TextExport export = new TextExport(recorder);

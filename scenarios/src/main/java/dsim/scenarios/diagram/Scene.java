@@ -45,7 +45,7 @@ final class Scene {
         this.layout = new StageLayout(nodes, result);
         this.cuts = Cut.of(result);
         this.story = story(result);
-        this.heartbeats = heartbeats(result.virtualNanos());
+        this.heartbeats = heartbeats();
         this.pace = new Pace(flights(), story.keySet(), result.virtualNanos());
     }
 
@@ -61,7 +61,8 @@ final class Scene {
     }
 
     /** A type is steady if nearly every slice has a fair share of it. If the other types say too little, all are shown alike. */
-    private Set<Integer> heartbeats(long endNanos) {
+    private Set<Integer> heartbeats() {
+        long endNanos = recorded.events.isEmpty() ? 0 : recorded.events.get(recorded.events.size() - 1).atNanos;
         int[][] counts = new int[recorded.names.size()][SLICES];
         for (RecordedEvent event : recorded.events) {
             if (event.kind == Kind.SEND) {

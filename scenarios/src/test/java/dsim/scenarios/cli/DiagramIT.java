@@ -203,7 +203,7 @@ class DiagramIT {
             stop: {at: 20s}
             network: {latency: 5ms}
             nodes: {p: {run: bully, count: 4}}
-            faults: [{at: 5s, partition: [[p1, p3], [p2, p4]], for: 10s}]
+            faults: [{at: 5s, partition: {blocks: [[p1, p3], [p2, p4]]}, for: 10s}]
             """);
         shell.run("run", "split.yaml", "--html", "split.html");
 

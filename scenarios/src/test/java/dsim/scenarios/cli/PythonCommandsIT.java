@@ -88,19 +88,19 @@ class PythonCommandsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            python: b.py                                     | cannot read the program 'lab/b.py'
-            python: python3 a.py                             | without 'python'
-            python: "a.py 'x"                                | closing ' is missing
-            python: "a.py {n/0}"                             | cannot compute {n/0}
-            python: "a.py {port:x}"                          | needs the name of a single node
-            python: a.py, run: bully                         | unknown field
-            python: a.py, count: 501                         | at most 500 nodes
-            python: a.py, cwd: x                             | no such directory
-            python: a.py, host: "x:80"                       | without a port
-            python: a.py, watch: [{line: "(", leader: $1}]   | invalid regular expression
-            python: a.py, watch: [{line: x, leader: $1}]     | no group for $1
-            run: bully, port: 80                             | no group has 'python'
-            """)
+        python: b.py                                     | cannot read the program 'lab/b.py'
+        python: python3 a.py                             | without 'python'
+        python: "a.py 'x"                                | closing ' is missing
+        python: "a.py {n/0}"                             | cannot compute {n/0}
+        python: "a.py {port:x}"                          | needs the name of a single node
+        python: a.py, run: bully                         | unknown field
+        python: a.py, count: 501                         | at most 500 nodes
+        python: a.py, cwd: x                             | no such directory
+        python: a.py, host: "x:80"                       | without a port
+        python: a.py, watch: [{line: "(", leader: $1}]   | invalid regular expression
+        python: a.py, watch: [{line: x, leader: $1}]     | no group for $1
+        run: bully, port: 80                             | no group has 'python'
+        """)
     void refuseAnInvalidGroup(String group, String message) throws IOException {
         lab.write("lab/s.yaml", "stop: {at: 1s}\nnodes: {a: {" + group + "}}");
 

@@ -38,9 +38,9 @@ class PythonProcessIT {
                 "time.sleep(11); print(datetime.datetime.now().isoformat(timespec='seconds'), time.strftime('%X'))");
 
         lab.run("""
-                nodes: {a: {python: a.py, clock: {offset: 200000h, drift: 100000ppm}}}
-                faults: [{at: 1s, clock: {node: a, step: 60s}}]
-                """).assertSays(0, "10.000 s a: 2022-10-25T08:01:11 08:01:11");
+            nodes: {a: {python: a.py, clock: {offset: 200000h, drift: 100000ppm}}}
+            faults: [{at: 1s, clock: {node: a, step: 60s}}]
+            """).assertSays(0, "10.000 s a: 2022-10-25T08:01:11 08:01:11");
     }
 
     @Test
@@ -48,9 +48,9 @@ class PythonProcessIT {
         lab.write("lab/a.py", "print(sys.argv[1:], os.environ['ID'])\nwhile True: print('got', input('> '))");
 
         lab.run("""
-                nodes: {p: {python: "ID={name} -m lab.a 'a b' $HOME;", count: 2, without: [p1], input: ["{6000+n}"]}}
-                workload: [{at: 5s, do: type, node: p2, line: status}]
-                """)
+            nodes: {p: {python: "ID={name} -m lab.a 'a b' $HOME;", count: 2, without: [p1], input: ["{6000+n}"]}}
+            workload: [{at: 5s, do: type, node: p2, line: status}]
+            """)
                 .assertSays(
                         0,
                         "p2: ['a b', '$HOME;'] p2",
@@ -64,7 +64,8 @@ class PythonProcessIT {
         lab.write("state", "0");
         lab.write(
                 "a.py",
-                "print('has', open('state').read()); f = open('state', 'a'); f.write('1'); f.flush(); f.write('2'); input()");
+                "print('has', open('state').read()); f = open('state', 'a'); f.write('1'); f.flush(); f.write('2');"
+                        + " input()");
 
         lab.run("nodes: {p: {python: a.py, count: 2}}\nfaults: [{at: 1s, for: 1s, crash: p1}]")
                 .assertSays(0, "p2: has 0 ", "2.000 s p1: has 01 ");
@@ -95,9 +96,9 @@ class PythonProcessIT {
         lab.write("a.py", "print('leader', ['self', 7, 8][int(sys.argv[1])]); input()");
 
         lab.run("""
-                nodes: {p: {python: 'a.py {n-1}', count: 3, watch: [{line: self, leader: self}, {line: '(\\d)', leader: $1}]}}
-                expect: [{finally: leader-agreed}]
-                """).assertSays(1, "p3 follows 8, but p2 follows 7");
+            nodes: {p: {python: 'a.py {n-1}', count: 3, watch: [{line: self, leader: self}, {line: '(\\d)', leader: $1}]}}
+            expect: [{finally: leader-agreed}]
+            """).assertSays(1, "p3 follows 8, but p2 follows 7");
     }
 
     @Test
@@ -111,11 +112,11 @@ class PythonProcessIT {
     @Test
     void dependsOnTheSeedAlone() throws IOException {
         lab.write("a.py", """
-                import secrets, uuid
-                class Peer: pass
-                print({Peer() for _ in range(9)}, set('abcdef'), object(), id([]), __file__, os.path.getmtime(__file__))
-                print(uuid.uuid1(), uuid.uuid4(), secrets.token_hex(), random.Random().random(), os.getpid())
-                """);
+            import secrets, uuid
+            class Peer: pass
+            print({Peer() for _ in range(9)}, set('abcdef'), object(), id([]), __file__, os.path.getmtime(__file__))
+            print(uuid.uuid1(), uuid.uuid4(), secrets.token_hex(), random.Random().random(), os.getpid())
+            """);
         lab.run(ALONE);
         Files.copy(
                 lab.directory().resolve("a.py"),
@@ -132,22 +133,22 @@ class PythonProcessIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            while True: pass                                 | 0 | a: a.py:2: busy loop
-            while time.monotonic() < 1009: time.time() % 1 < 0.8 or time.sleep(0.2) | 0 | a.py:2: busy loop: it polls
-            sys.exit('usage')                                | 0 | exited with status 1; its last line was 'usage'
-            print(os.system('ping -c 1 localhost'))          | 0 | a: 0
-            threading.Thread(target=lambda: 1 / 0).start()   | 1 | ZeroDivisionError: division by zero at a.py:2
-            print(                                           | 1 | a raised SyntaxError
-            socket.gethostbyname('lab.example')              | 1 | add 'host: lab.example'
-            while True: threading.Timer(9, print).start()    | 1 | more than 2000 threads
-            os.system('true')                                | 2 | a: a.py:2: os.system('true') is not supported
-            while True: os.fork() or time.sleep(99)          | 1 | more than 100 processes
-            import multiprocessing as m; m.Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2
-            os.execv('/bin/true', ['true'])                  | 2 | a.py:2: os.execv is not supported
-            socket.socket(socket.AF_UNIX)                    | 2 | a.py:2: socket(AF_UNIX, SOCK_STREAM) is not
-            import io; io.FileIO('x', 'w')                   | 2 | writing x without open()
-            import _signal; _signal.raise_signal(9)          | 2 | was killed or has crashed
-            """)
+        while True: pass                                 | 0 | a: a.py:2: busy loop
+        while time.monotonic() < 1009: time.time() % 1 < 0.8 or time.sleep(0.2) | 0 | a.py:2: busy loop: it polls
+        sys.exit('usage')                                | 0 | exited with status 1; its last line was 'usage'
+        print(os.system('ping -c 1 localhost'))          | 0 | a: 0
+        threading.Thread(target=lambda: 1 / 0).start()   | 1 | ZeroDivisionError: division by zero at a.py:2
+        print(                                           | 1 | a raised SyntaxError
+        socket.gethostbyname('lab.example')              | 1 | add 'host: lab.example'
+        while True: threading.Timer(9, print).start()    | 1 | more than 2000 threads
+        os.system('true')                                | 2 | a: a.py:2: os.system('true') is not supported
+        while True: os.fork() or time.sleep(99)          | 1 | more than 100 processes
+        import multiprocessing as m; m.Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2
+        os.execv('/bin/true', ['true'])                  | 2 | a.py:2: os.execv is not supported
+        socket.socket(socket.AF_UNIX)                    | 2 | a.py:2: socket(AF_UNIX, SOCK_STREAM) is not
+        import io; io.FileIO('x', 'w')                   | 2 | writing x without open()
+        import _signal; _signal.raise_signal(9)          | 2 | was killed or has crashed
+        """)
     void reportsTroubleWithItsPlace(String program, int exitCode, String message) throws IOException {
         lab.write("a.py", program);
 
@@ -229,14 +230,14 @@ class PythonProcessIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2   | {finally: leader-agreed}                    | 0 | p2 leads, and all live nodes know it
-            {n} | {always: at-most-one-leader}                | 1 | p1 and p2 both lead since 0.000 s
-            {2*n-1} | {finally: leader-agreed}                | 1 | p2 follows 3, but p1 leads
-            x   | {always: at-most-one-leader}                | 5 | matched no line of group p
-            {n} | {sometimes: {prints: leader 2, node: p1}}   | 1 | no such line
-            {n} | {always: {never-prints: leader 2}}          | 1 | p2 printed
-            2   | {eventually: {prints: leader}, after: pause} | 1 | no such line
-            """)
+        2   | {finally: leader-agreed}                    | 0 | p2 leads, and all live nodes know it
+        {n} | {always: at-most-one-leader}                | 1 | p1 and p2 both lead since 0.000 s
+        {2*n-1} | {finally: leader-agreed}                | 1 | p2 follows 3, but p1 leads
+        x   | {always: at-most-one-leader}                | 5 | matched no line of group p
+        {n} | {sometimes: {prints: leader 2, node: p1}}   | 1 | no such line
+        {n} | {always: {never-prints: leader 2}}          | 1 | p2 printed
+        2   | {eventually: {prints: leader}, after: pause} | 1 | no such line
+        """)
     void isJudgedByItsLog(String leader, String check, int exitCode, String message) throws IOException {
         lab.write("a.py", "print('leader', sys.argv[1], file=open('log', 'w')); input()");
 

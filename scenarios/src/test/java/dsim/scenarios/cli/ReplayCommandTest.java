@@ -120,20 +120,20 @@ class ReplayCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            "verdict": "pass"   | "verdict": "fail"  | 'verdict': the record was modified
-            "seed": 42          | "seed": 43         | 'seed': the record was modified
-            "states": "....     | "states": "0000    | 'marks': the record was modified
-            "affected": 1        | "affected": 2       | 'faults': the record was modified
-            "interval": 1       | "interval": 2      | invalid checkpoints: 162 events with a checkpoint every 2 need 81
-            "digest": "....     | "digest": "0000    | the record was modified, and the run differs from it
-            at: 2s              | at: 2.5s           | the record was modified, and the run differs from it
-            "events": 162       | "events": 161      | invalid checkpoints: 161 events with a checkpoint every 1 need 161
-            "events": 162       | "events": "162"    | the number 'events' is missing
-            "digest": "..       | "digest": "xc      | a digest must have 32 hexadecimal digits, not 'xc
-            "marks"             | "Marks"            | the object 'marks' is missing
-            run: bully          | run: buly          | line 17 of its definition is invalid: unknown algorithm 'buly'.
-            "seed": 42,         | "seed" 42,         | invalid JSON, in line 11:
-            """)
+        "verdict": "pass"   | "verdict": "fail"  | 'verdict': the record was modified
+        "seed": 42          | "seed": 43         | 'seed': the record was modified
+        "states": "....     | "states": "0000    | 'marks': the record was modified
+        "affected": 1        | "affected": 2       | 'faults': the record was modified
+        "interval": 1       | "interval": 2      | invalid checkpoints: 162 events with a checkpoint every 2 need 81
+        "digest": "....     | "digest": "0000    | the record was modified, and the run differs from it
+        at: 2s              | at: 2.5s           | the record was modified, and the run differs from it
+        "events": 162       | "events": 161      | invalid checkpoints: 161 events with a checkpoint every 1 need 161
+        "events": 162       | "events": "162"    | the number 'events' is missing
+        "digest": "..       | "digest": "xc      | a digest must have 32 hexadecimal digits, not 'xc
+        "marks"             | "Marks"            | the object 'marks' is missing
+        run: bully          | run: buly          | line 17 of its definition is invalid: unknown algorithm 'buly'.
+        "seed": 42,         | "seed" 42,         | invalid JSON, in line 11:
+        """)
     void rejectsAChangedRecord(String before, String after, String why) throws IOException {
         change(before, after);
 

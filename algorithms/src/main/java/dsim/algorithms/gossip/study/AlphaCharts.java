@@ -38,7 +38,7 @@ final class AlphaCharts {
                     rule.title(), fitted.stream().mapToDouble(DegreeFit::n).toArray(), alphas, alphas, alphas));
         }
         if (report.rules().stream().anyMatch(rule -> rule.rule().isTopHalf())) {
-            chart.level(4.8, "claim for N = 4").level(3, "claim for N > 20").level(2, "claim for large N: 2 to 3");
+            chart.level(4.8, "claim: 4.8 at N = 4").level(3, "3 above N = 20").level(2, "then down to 2");
         }
         return chart.caption("Each mark is the mean of the overlays of one size. The claim is about top-half.")
                 .build();
