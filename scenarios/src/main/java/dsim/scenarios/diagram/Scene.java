@@ -24,7 +24,7 @@ final class Scene {
     static final int NODES_MAX = 1000;
 
     /** The number of equal parts of a run in which its heartbeats are counted. */
-    private static final int SLICES = 8;
+    private static final int SLICES = 32;
 
     final ImmutableList<String> nodes;
     final StageLayout layout;
@@ -60,7 +60,7 @@ final class Scene {
         return ImmutableSortedMap.copyOf(moments);
     }
 
-    /** A type is steady if nearly every slice has a fair share of it. If the other types say too little, all are shown alike. */
+    /** If the other types say too little, there are no heartbeats, and all are shown alike. */
     private Set<Integer> heartbeats() {
         long endNanos = recorded.events.isEmpty() ? 0 : recorded.events.get(recorded.events.size() - 1).atNanos;
         int[][] counts = new int[recorded.names.size()][SLICES];
@@ -73,16 +73,24 @@ final class Scene {
         long others = 0;
         for (int type = 0; type < counts.length; type++) {
             int total = Arrays.stream(counts[type]).sum();
-            long fair = Arrays.stream(counts[type])
-                    .filter(count -> count > 0 && 4L * SLICES * count >= total)
-                    .count();
-            if (fair >= SLICES - 1) {
+            if (isSteady(counts[type], total)) {
                 steady.add(type);
             } else {
                 others += total;
             }
         }
         return others > nodes.size() ? steady : new TreeSet<>();
+    }
+
+    /** Frequent heartbeats are in most slices, and rare ones have a fair share of nearly every group of four slices. */
+    private static boolean isSteady(int[] slices, int total) {
+        int groups = SLICES / 4;
+        long used = Arrays.stream(slices).filter(count -> count > 0).count();
+        long fair = IntStream.range(0, groups)
+                .map(group -> Arrays.stream(slices, 4 * group, 4 * group + 4).sum())
+                .filter(count -> count > 0 && 4L * groups * count >= total)
+                .count();
+        return used > SLICES / 2 || fair >= groups - 1;
     }
 
     private List<Pace.Flight> flights() {

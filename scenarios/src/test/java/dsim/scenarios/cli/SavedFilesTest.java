@@ -53,9 +53,11 @@ class SavedFilesTest {
             strings = {
                 "12 ms\n1.500 ms\n",
                 "Pings of day 2\nhost;RTT (ms)\na;24\nb;#N/A\nc;3,0\n",
-                "PING a (::1) 56 data bytes\n"
-                        + "64 bytes from ::1: icmp_seq=1 time=24.0 ms\n"
-                        + "64 bytes from ::1: icmp_seq=2 time=3 ms\n",
+                """
+                PING a (::1) 56 data bytes
+                64 bytes from ::1: icmp_seq=1 time=24.0 ms
+                64 bytes from ::1: icmp_seq=2 time=3 ms
+                """,
                 "Antwort von 192.0.2.7: Bytes=32 Zeit=24ms TTL=56\nAntwort von 192.0.2.7: Zeit=3ms\nMinimum = 3ms\n",
                 ",time_s,latency_s\n0,1,0.012\n1,2,0.0015000000000000002\n",
                 "# delay_ms\n1.2e+01\n1.5e+00\n",

@@ -124,4 +124,9 @@ public final class Interpreter {
         SERVERS.values().forEach(ForkServer::close);
         SERVERS.clear();
     }
+
+    /** The value of a variable that programs inherit from the environment of dsim; empty if it is not set. */
+    static String inherited(String variable) {
+        return System.getenv().getOrDefault(variable, "");
+    }
 }

@@ -65,7 +65,7 @@ public record PythonNode(String group, String name, int number, PythonConfig con
         Splitter entries = Splitter.on(File.pathSeparator).omitEmptyStrings();
         entries.split(command().environment().getOrDefault(PYTHONPATH, ""))
                 .forEach(entry -> directories.add(cwd.resolve(entry)));
-        entries.split(System.getenv().getOrDefault(PYTHONPATH, "")).forEach(entry -> directories.add(Path.of(entry)));
+        entries.split(Interpreter.inherited(PYTHONPATH)).forEach(entry -> directories.add(Path.of(entry)));
         return directories;
     }
 
