@@ -94,10 +94,12 @@ public final class Arbitrage implements AlgorithmProvider {
     private static String answer(Function<String, Measurement> metric) {
         long found = (long) metric.apply("arbitrage.opportunities").value().orElse(0);
         OptionalDouble recall = metric.apply("arbitrage.recall").value();
-        return "The detector finds " + (found == 0 ? "no opportunity" : Numbers.counted(found, "profitable cycle"))
-                + " in "
-                + Numbers.counted(
-                        (long) metric.apply("arbitrage.quotes").value().orElse(0), "valid quote")
+        long quotes = (long) metric.apply("arbitrage.quotes").value().orElse(0);
+        if (found == 0) {
+            return "There is no profitable cycle in " + Numbers.counted(quotes, "valid quote") + ".";
+        }
+        return "The detector finds " + Numbers.counted(found, "profitable cycle") + " in "
+                + Numbers.counted(quotes, "valid quote")
                 + (recall.isPresent()
                         ? ", among them " + Numbers.fixed(100 * recall.getAsDouble(), 0)
                                 + "\u00a0% of the planted ones."

@@ -1,5 +1,6 @@
 package dsim.algorithms.arbitrage;
 
+import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
@@ -161,6 +162,7 @@ final class LiveDetector implements LiveObserver {
                         reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
                 found.build(),
                 steps.build(),
+                Answer.of().showing(found.build(), Facts.of("", "", warning())),
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
     }
 

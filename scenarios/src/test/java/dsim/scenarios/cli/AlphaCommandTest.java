@@ -96,7 +96,7 @@ class AlphaCommandTest {
     }
 
     @Test
-    void printsTheVerdictFirst() {
+    void printsTheClaimBesideTheResult() {
         String report = measure("--rules", "top-half", "--sizes", "4,100", "--bootstrap", "0")
                 .out()
                 .replace('\u00a0', ' ');
@@ -104,14 +104,12 @@ class AlphaCommandTest {
         assertTrue(report.startsWith("""
                         Exponent of the gossip overlay
 
-                          With the rule top-half, the usual fit gives α = 8.40 at N = 4, 9.08 at N = 100. The degrees follow
-                          no power law: they are spread evenly, so α describes only the few highest ones.
-
                         α by the usual fit, Python's powerlaw.Fit(degrees): mean (standard deviation) of single overlays
                           rule                N = 4  N = 100
                           claim for top-half    4.8   2 to 3
                           top-half             8.40     9.08
                         """), report);
+        assertTrue(report.contains("α = 4.8 at four peers is not reproduced: it is 8.40.\n"), report);
     }
 
     @Test

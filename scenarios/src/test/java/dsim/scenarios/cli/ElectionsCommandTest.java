@@ -77,8 +77,8 @@ class ElectionsCommandTest {
                 Messages of leader elections
 
                 Messages of one election, measured and by the closed forms (theory)
-                  algorithm        n  best  theory   mean  ± 95 %   theory  worst  theory
-                  Bully           10    10      10   40.7       –     40.7     90      90
+                  algorithm        n  best  theory   mean   ± 95 %   theory  worst  theory
+                  Bully           10    10      10   40.7    exact     40.7     90      90
                 """, report.substring(0, report.indexOf("  Bully          100")));
     }
 

@@ -21,7 +21,7 @@ class MistypedTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             rnu                                  ; unknown command 'rnu'. Did you mean 'run'?
-            xyzzy                                ; unknown command 'xyzzy'. Available: run, replay, hunt, explore, diff, export, playground, sweep, live, serve, check, new, list, explain, measure, bench, completion, torrent-make, help
+            xyzzy                                ; unknown command 'xyzzy'. Available: run, replay, hunt, explore, grade, diff, export, playground, sweep, live, serve, check, new, list, explain, measure, bench, completion, torrent-make, help
             --verison                            ; unknown option '--verison'. Did you mean '--version'?
             run bully-leader-cras                ; unknown scenario 'bully-leader-cras'. Did you mean 'bully-leader-crash'?
             run no/such.yaml                     ; no such file: 'no/such.yaml'
@@ -50,7 +50,7 @@ class MistypedTest {
             serve pricefeed --port 70000         ; --port 70000: a port must be 0 to 65535, not 70000, such as 50001 or 127.0.0.1:50001
             live gossip-seed --listen=           ; --listen : expected an address HOST:PORT, found '', such as 50001 or 127.0.0.1:50001
             live gcd localhost                   ; localhost: expected an address HOST:PORT, found 'localhost', such as 127.0.0.1:50001
-            live bully --gcd a:0 --identity 1,1  ; --gcd a:0: port 0 is not a valid destination
+            live bully --gcd a:0                 ; a:0: port 0 is not a valid destination
             live arbitrage a:0                   ; a:0: port 0 is not a valid destination
             explain leader-agred                 ; unknown name 'leader-agred'. Did you mean 'leader-agreed'?
             """)

@@ -189,7 +189,8 @@ class PowerLawCommandTest {
         assertTrue(page.contains("Vuong"), page);
 
         write("page.csv", "mine");
-        assertTrue(shell.run(command).err().endsWith("dsim: page.csv replaced\n"));
-        assertEquals(4, directory.toFile().list().length);
+        assertTrue(shell.run(command).err().endsWith("page-2.csv written\n"));
+        assertEquals("mine", Files.readString(directory.resolve("page.csv")));
+        assertEquals(5, directory.toFile().list().length);
     }
 }
