@@ -95,7 +95,7 @@ class RunCommandTest {
     }
 
     @Test
-    void showsOverriddenValuesFirst() {
+    void showsOverriddenValuesBelowTheQuestion() {
         String[] command = {"run", "bully-leader-crash", "--set", "network.loss=30%", "--out", "here"};
 
         String text = shell.with("DSIM_SEED", "4").run(command).out();
@@ -108,7 +108,7 @@ class RunCommandTest {
               network.loss      30%
               seed (DSIM_SEED)  4
 
-              question"""), text);
+            Checks"""), text);
         assertTrue(json.contains("""
               "overrides": {
                 "network.loss": "30%",

@@ -36,6 +36,7 @@ class StoredFilesTest {
     private static final String FIRST = "d5c1349";
     private static final String SECOND = "f74f4d45";
     private static final String THIRD = "0.2.0";
+    private static final String FOURTH = "0.3.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -46,7 +47,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -68,6 +69,18 @@ class StoredFilesTest {
             strings = {"three", "pair.rec", "chord-paper-ring", "raft-bug-stale-read", "bully-announcements-cross"})
     void ofTheThirdReleaseReplayAsIdentical(String name) {
         shell.run("replay", THIRD + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "pair.rec", "bitcoin-tampered-block"})
+    void ofTheFourthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", FOURTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheFourthReleaseIncludeAJournalThatOpens() {
+        shell.run("replay", FOURTH + "/journal.jsonl")
+                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.3.0", "3 PASS 99");
     }
 
     @Test
