@@ -1,6 +1,5 @@
 package dsim.algorithms.arbitrage;
 
-import dsim.document.Answer;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
@@ -10,6 +9,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.pricefeed.Currency;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
 import dsim.document.Section;

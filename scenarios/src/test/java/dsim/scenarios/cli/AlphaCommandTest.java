@@ -102,13 +102,13 @@ class AlphaCommandTest {
                 .replace('\u00a0', ' ');
 
         assertTrue(report.startsWith("""
-                        Exponent of the gossip overlay
+            Exponent of the gossip overlay
 
-                        α by the usual fit, Python's powerlaw.Fit(degrees): mean (standard deviation) of single overlays
-                          rule                N = 4  N = 100
-                          claim for top-half    4.8   2 to 3
-                          top-half             8.40     9.08
-                        """), report);
+            α by the usual fit, Python's powerlaw.Fit(degrees): mean (standard deviation) of single overlays
+              rule                N = 4  N = 100
+              claim for top-half    4.8   2 to 3
+              top-half             8.40     9.08
+            """), report);
         assertTrue(report.contains("α = 4.8 at four peers is not reproduced: it is 8.40.\n"), report);
     }
 

@@ -74,12 +74,12 @@ class ElectionsCommandTest {
         String report = measure("--sizes", "10,100", "--seeds", "1..20").out();
 
         assertEquals("""
-                Messages of leader elections
+            Messages of leader elections
 
-                Messages of one election, measured and by the closed forms (theory)
-                  algorithm        n  best  theory   mean   ± 95 %   theory  worst  theory
-                  Bully           10    10      10   40.7    exact     40.7     90      90
-                """, report.substring(0, report.indexOf("  Bully          100")));
+            Messages of one election, measured and by the closed forms (theory)
+              algorithm        n  best  theory   mean   ± 95 %   theory  worst  theory
+              Bully           10    10      10   40.7    exact     40.7     90      90
+            """, report.substring(0, report.indexOf("  Bully          100")));
     }
 
     @Test

@@ -189,14 +189,14 @@ class StoredFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            now/run.json            | "format": 3 | "format": 4 | a later release
-            f74f4d45/three/run.json | 0.1.0       | 10.0.0      | a later release (dsim 10.0.0
-            f74f4d45/pair.rec       | 0.1.0       | 10.0.0      | a later release (dsim 10.0.0
-            now/run.json            | sha256      | sha         | was modified
-            f74f4d45/three/run.json | : 254       | : 255       | 'messages.bytes': the record was modified
-            f74f4d45/three/run.json | worst case  | worst  case | was modified
-            f74f4d45/pair.rec       | TIME_OVER   | STOPPED     | was modified
-            """)
+        now/run.json            | "format": 3 | "format": 4 | a later release
+        f74f4d45/three/run.json | 0.1.0       | 10.0.0      | a later release (dsim 10.0.0
+        f74f4d45/pair.rec       | 0.1.0       | 10.0.0      | a later release (dsim 10.0.0
+        now/run.json            | sha256      | sha         | was modified
+        f74f4d45/three/run.json | : 254       | : 255       | 'messages.bytes': the record was modified
+        f74f4d45/three/run.json | worst case  | worst  case | was modified
+        f74f4d45/pair.rec       | TIME_OVER   | STOPPED     | was modified
+        """)
     void areRefusedWithTheCause(String file, String before, String after, String cause) throws IOException {
         edit(file, text -> text.replace(before, after));
 
