@@ -1,7 +1,6 @@
 package dsim.scenarios.diagram;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.math.Quantiles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -90,10 +89,9 @@ final class Pace {
         double[] latencies = sorted.stream()
                 .mapToDouble(flight -> flight.toNanos() - flight.fromNanos())
                 .filter(nanos -> nanos > 0)
+                .sorted()
                 .toArray();
-        long usual = latencies.length == 0
-                ? USUAL_LATENCY_NANOS
-                : (long) Quantiles.median().computeInPlace(latencies);
+        long usual = latencies.length == 0 ? USUAL_LATENCY_NANOS : (long) latencies[latencies.length / 2];
         NavigableMap<Long, Period> periods = new TreeMap<>();
         for (long gap = 0; gap == 0 || periods.size() > PERIODS_MAX; gap = Math.max(usual, 4 * gap)) {
             periods.clear();
