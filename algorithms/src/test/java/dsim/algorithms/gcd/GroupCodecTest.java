@@ -152,15 +152,15 @@ class GroupCodecTest {
         Coordinator triple = (Coordinator) heard(
                 peer(Dialect.F25),
                 "8004952b000000000000008c0b434f4f5244494e41544f52944b644a454b4c0086948c093132372e302e302e31944d138a86948"
-                    + "7942e");
+                        + "7942e");
         Coordinator identity = (Coordinator)
                 heard(peer(Dialect.F19), "8004951a000000000000008c0b495f414d5f4c4541444552944b644a454b4c00869486942e");
         Coordinator addressed = (Coordinator) heard(
                 peer(Dialect.F25),
                 "8004958c000000000000008c0b495f414d5f4c4541444552947d94284b144a87d6120086948c093132372e302e302e31944d51c3"
-                    + "86944b824a45a0400086948c093132372e302e302e31944d52c386944b014a41420f0086948c093132372e302e302e"
-                    + "31944d57d086944b644a454b4c0086948c093132372e302e302e31944d226f86947586944b644a454b4c0086946808"
-                    + "869486942e");
+                        + "86944b824a45a0400086948c093132372e302e302e31944d52c386944b014a41420f0086948c093132372e302e302e"
+                        + "31944d57d086944b644a454b4c0086948c093132372e302e302e31944d226f86947586944b644a454b4c0086946808"
+                        + "869486942e");
 
         assertEquals(Optional.of(leader), dictOfOne.leader());
         assertEquals(Optional.of(leader), triple.leader());
@@ -243,7 +243,7 @@ class GroupCodecTest {
                 heard(
                         gcd(Lab.BOTH),
                         "80049526000000000000008c044a4f494e944b824a45a0400086948c096c6f63616c686f7374944d52c3869486948694"
-                            + "2e"));
+                                + "2e"));
         assertEquals(new ListRequest(), heard(gcd(Lab.BOTH), "564a4f494e0a70300a2e"));
     }
 

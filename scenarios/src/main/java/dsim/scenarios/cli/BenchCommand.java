@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "bench",
         description =
                 "Compares the kernel with a plain PriorityQueue of event objects (hold, phold, flood, timers, stream,"
-                    + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage"
-                    + " with JGraphT's Bellman-Ford.",
+                        + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage"
+                        + " with JGraphT's Bellman-Ford.",
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
 

@@ -9,8 +9,8 @@ final class Glossary {
             .put(
                     "vacuous",
                     "A run is vacuous if it passed without testing what it was meant to test: a fault had no effect,"
-                        + " or a check saw nothing to judge. It exits with 5. Write may-be-idle: true at a fault that"
-                        + " need not have an effect.")
+                            + " or a check saw nothing to judge. It exits with 5. Write may-be-idle: true at a fault that"
+                            + " need not have an effect.")
             .put(
                     "inconclusive",
                     "There is too little data for a verdict, for example because a search ended at its time limit.")
@@ -49,8 +49,8 @@ final class Glossary {
             .put(
                     "top-half",
                     "The rule by which a new gossip peer connects to the half of the known peers that have the most"
-                        + " links. It spreads the degrees evenly, so it gives no power law. 'explain attach' lists the"
-                        + " other rules.")
+                            + " links. It spreads the degrees evenly, so it gives no power law. 'explain attach' lists the"
+                            + " other rules.")
             .put("shrink", "To remove nodes, faults and time from a failing scenario for as long as it still fails.")
             .buildOrThrow();
 

@@ -210,11 +210,11 @@ public final class DistributionStudy {
                         "The server is measured once, since nothing in its runs is random; the peers with 95 %"
                                 + " intervals if there are at least 10 runs (--runs) and enough of them differ.",
                         "F/u is the time in which a node uploads the file: one hour in the textbook (Kurose, Ross),"
-                            + " 134 s in these runs, with 64 pieces of 256 KiB and u = 1 Mbit/s. The server has u_s ="
-                            + " 10 u.",
+                                + " 134 s in these runs, with 64 pieces of 256 KiB and u = 1 Mbit/s. The server has u_s ="
+                                + " 10 u.",
                         "The lower bounds assume that the file can be divided without limit. A piece can be passed on"
-                            + " only when it is complete: with 64 pieces and equal uplinks, 1000 nodes need at least"
-                            + " (64 + ⌊log2 1000⌋)/64 = 1.14 (Mundinger, Weber, Weiss)."));
+                                + " only when it is complete: with 64 pieces and equal uplinks, 1000 nodes need at least"
+                                + " (64 + ⌊log2 1000⌋)/64 = 1.14 (Mundinger, Weber, Weiss)."));
     }
 
     private static Table data(ImmutableList<Run> runs) {

@@ -51,7 +51,7 @@ final class Payloads {
     /** Where a message states its type. */
     private static final ImmutableList<Pattern> STATED = patterns(
             "(?i)[\"'](?:(?:m|msg|message|request|req)_?)?(?:type|kind|cmd|command|action|method|op|operation|event|rpc|verb)[\"'][:,]"
-                + " ?[\"']"
+                    + " ?[\"']"
                     + WORD,
             "<methodName>" + WORD,
             "^(?=" + HTTP_REQUEST + ")[A-Z]+ [^ ?]*/([A-Za-z][A-Za-z_-]{1,31})[/? ]",

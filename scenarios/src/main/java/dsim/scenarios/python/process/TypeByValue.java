@@ -22,8 +22,8 @@ final class TypeByValue {
     /** A name that says that its field has an address or data. */
     private static final Pattern DATA_NAME =
             Pattern.compile("(?i)(?:\\w*_)?(?:from|to|src|source|dst|dest|destination|sender|"
-                + "receiver|origin|node|peer|host|ip|addr|address|port|p?id|user|username|client|key|value|val|data|body|payload|"
-                + "text|content|time|timestamp|ts|clock|seq|term|file|filename)");
+                    + "receiver|origin|node|peer|host|ip|addr|address|port|p?id|user|username|client|key|value|val|data|body|payload|"
+                    + "text|content|time|timestamp|ts|clock|seq|term|file|filename)");
 
     /** Such as {@code "header": "OFFER"} and {@code type=vote}. */
     private static final ImmutableList<Pattern> TYPE_FIELD = Payloads.patterns(
