@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.ClientRequest;
+import dsim.check.Requests;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Facts;
@@ -49,9 +50,7 @@ final class RunAnswer {
             sentences.add(messages());
         }
         if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
-            sentences.add("Of the clients' requests, " + result.requests(ClientRequest.Outcome.DONE) + " are done, "
-                    + result.requests(ClientRequest.Outcome.REFUSED) + " refused and "
-                    + result.requests(ClientRequest.Outcome.UNANSWERED) + " unanswered.");
+            sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
         result.verdicts().stream()
                 .filter(verdict -> !verdict.holds())
