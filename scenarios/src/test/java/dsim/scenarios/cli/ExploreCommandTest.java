@@ -15,20 +15,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class ExploreCommandTest {
 
     private static final Path SHIPPED = Path.of("docs", "explore").toAbsolutePath();
     private static final String BULLY = """
-            stop: {at: 25s}
-            network: {latency: 5ms..20ms}
-            nodes: {p: {run: bully, count: 3, params: {probe-every: never}}}
-            chaos: {kinds: [crash], for: 100ms..3s, to: 5s}
-            expect: [{finally: leader-agreed}]
-            """;
+        stop: {at: 25s}
+        network: {latency: 5ms..20ms}
+        nodes: {p: {run: bully, count: 3, params: {probe-every: never}}}
+        chaos: {kinds: [crash], for: 100ms..3s, to: 5s}
+        expect: [{finally: leader-agreed}]
+        """;
 
     @TempDir
     private Path directory;
@@ -89,20 +87,44 @@ class ExploreCommandTest {
                 .assertSays(0, "PASS");
     }
 
-    /** The rows of the manual's table: scenario, options, runs. */
-    static Stream<Arguments> documented() throws IOException {
-        return Pattern.compile("(?m)^\\| `(\\S+)` \\|[^|]*\\|([^|]*)\\| ([\\d,]+) \\|$")
+    /** The options that the manual's table gives for a scenario; none if it has no row. */
+    private static String documentedOptions(String name) throws IOException {
+        return Pattern.compile("(?m)^\\| `" + name + "` \\|[^|]*\\| `([^|]*)` \\|$")
                 .matcher(Files.readString(SHIPPED.resolveSibling("explore.md")))
                 .results()
-                .map(row ->
-                        Arguments.of(row.group(1), row.group(2).replace("`", "").strip(), row.group(3)));
+                .map(row -> row.group(1))
+                .findFirst()
+                .orElse("");
     }
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("documented")
-    void completesBoundTwoForEachShippedAlgorithm(String name, String options, String runs) {
-        exploreShipped(name, options).assertSays(0, "no failure in " + runs + " runs; bound 2 is complete");
+    @CsvSource(delimiter = '|', textBlock = """
+        arbitrage | 1,549
+        berkeley | 1,807
+        berkeley-lab | 26
+        bitcoin | 1,029
+        bully | 14,737
+        chang-roberts | 317
+        chord | 341
+        chord-clients | 75
+        cristian | 3,907
+        file-transfer | 385
+        gcd-bully | 627
+        gcd-client | 631
+        gcd-nonsense | 1,211
+        gossip | 871
+        gossip-census | 1,053
+        gossip-lab | 1,111
+        raft | 24,547
+        ring | 2,600
+        torrent | 1,936
+        torrent-client | 1,519
+        uppercase | 235
+        """)
+    void completesBoundTwoForEachShippedAlgorithm(String name, String runs) throws IOException {
+        exploreShipped(name, documentedOptions(name))
+                .assertSays(0, "no failure in " + runs + " runs; bound 2 is complete");
     }
 
     private Shell.Said exploreShipped(String name, String options) {
