@@ -27,6 +27,15 @@ _NATIVE_PACKAGES = frozenset((
 ))  # fmt: skip
 """They have sockets or threads of their own."""
 
+_REFUSED_FUNCTIONS = {
+    "_posixshmem.shm_open": "multiprocessing.shared_memory",
+    "_queue.SimpleQueue": "_queue.SimpleQueue",
+    "_interpreters.create": "a second interpreter",
+    "_xxsubinterpreters.create": "a second interpreter",
+    "_testcapi.run_in_subinterp": "a second interpreter",
+}
+"""Those without an audit event, each with its name in the refusal."""
+
 
 def _is_redirected(event: str, arguments: tuple[Any, ...], caller: Any) -> bool:
     """A descriptor that can truncate a file was opened for writing, and so leads to a copy."""
@@ -52,10 +61,15 @@ def _refuse(module: str, cls: str, method: str, call: str) -> None:
     after_import(module, lambda loaded: replace(getattr(loaded, cls), **{method: reports.refusal(call)}))
 
 
+def _refuse_function(path: str, call: str) -> None:
+    module, function = path.split(".")
+    after_import(module, lambda loaded: replace(loaded, **{function: reports.refusal(call)}))
+
+
 def start() -> None:
     replace(_posixsubprocess, fork_exec=reports.refusal("starting a process"))
-    after_import("_posixshmem", lambda shm: replace(shm, shm_open=reports.refusal("multiprocessing.shared_memory")))
-    after_import("_queue", lambda queue: replace(queue, SimpleQueue=reports.refusal("_queue.SimpleQueue")))
+    for path, call in _REFUSED_FUNCTIONS.items():
+        _refuse_function(path, call)
     _refuse("ssl", "SSLContext", "wrap_socket", "ssl.SSLContext.wrap_socket")
     _refuse("ssl", "SSLContext", "wrap_bio", "ssl.SSLContext.wrap_bio")
     _refuse("tkinter", "Tk", "__init__", "tkinter.Tk")

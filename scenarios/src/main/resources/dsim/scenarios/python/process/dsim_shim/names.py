@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import _socket
+import contextlib
 import functools
 import operator
 import os
+import re
 from _socket import AF_INET, AF_INET6, SOCK_DGRAM, SOCK_STREAM
 from typing import Any
 
@@ -19,6 +21,8 @@ LOOPBACK = "127.0.0.1"
 
 _FIXED = {"": ANY, "::": ANY, "::1": LOOPBACK, "<broadcast>": "255.255.255.255"}
 _MAPPED = "::ffff:"
+_SCOPED = re.compile(r"ff[0-9a-f]{2}:.*:.*|.*:.*%.+", re.IGNORECASE)
+"""The IPv6 addresses of a multicast group or of one interface."""
 
 host_name = ""
 own_ip = ""
@@ -31,6 +35,8 @@ def is_multicast(ip: str) -> bool:
 @functools.cache
 def find(host: str) -> str:
     """The IPv4 address of a host; empty if it is unknown."""
+    with contextlib.suppress(OSError):  # one of the spellings of an IPv6 address
+        host = _socket.inet_ntop(AF_INET6, _socket.inet_pton(AF_INET6, host))
     try:
         return _socket.inet_ntoa(_socket.inet_aton(host.removeprefix(_MAPPED)))
     except OSError:
@@ -51,6 +57,8 @@ def resolve(host: object) -> str:
         host = host.decode()
     if not isinstance(host, str):
         raise TypeError(f"str, bytes or bytearray expected, not {type(host).__name__}")
+    if _SCOPED.fullmatch(host):
+        reports.unsupported(f"the IPv6 address {host}, which has a scope,")
     if not find(host):
         warn_unknown(host)
         raise _socket.gaierror(_socket.EAI_NONAME, "Name or service not known")

@@ -7,9 +7,10 @@ import errno
 import operator
 import os
 import sys
+import warnings
 from _socket import AF_INET, AF_INET6, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from collections.abc import Callable, Iterable
-from typing import Any
+from typing import Any, NoReturn
 
 from . import channel, endpoints, names, reports, scheduler
 from .endpoints import Endpoint, error
@@ -38,6 +39,9 @@ _ANCILLARY_OPTIONS = [
 """With them, `recvmsg` returns more than the data. The numbers are those of Linux."""
 
 _PROTOCOLS = (0, _socket.IPPROTO_TCP, _socket.IPPROTO_UDP, getattr(_socket, "IPPROTO_MPTCP", 0))
+_DETECTED = -1
+"""In the place of a family: that of the descriptor."""
+
 _NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
 _KIND_FLAGS = _NONBLOCK | getattr(_socket, "SOCK_CLOEXEC", 0)
 
@@ -53,6 +57,15 @@ def _c_int(value: int) -> int:
     if not -(1 << 31) <= operator.index(value) < 1 << 31:
         raise OverflowError("Python int too large to convert to C int")
     return value
+
+
+def _refuse(family: int, kind: int) -> NoReturn:
+    reports.unsupported(f"socket({getattr(family, 'name', family)}, {getattr(kind, 'name', kind)})")
+
+
+def _shows_resource_warnings() -> bool:
+    """Few programs do, and describing a socket can take a round trip to dsim."""
+    return any(action != "ignore" and issubclass(ResourceWarning, kind) for action, _, kind, *_ in warnings.filters)
 
 
 def _close(descriptor: int) -> None:
@@ -78,7 +91,7 @@ class Socket:
         if fileno is None:
             kind = int(type) & ~_KIND_FLAGS
             if family not in (AF_INET, AF_INET6) or kind not in (SOCK_STREAM, SOCK_DGRAM):
-                reports.unsupported(f"socket({getattr(family, 'name', family)}, {getattr(type, 'name', type)})")
+                _refuse(family, type)
             if proto not in _PROTOCOLS:
                 reports.unsupported(f"socket with protocol {proto}")
             if type & _NONBLOCK:
@@ -91,6 +104,8 @@ class Socket:
         elif fileno not in endpoints.descriptors:
             os.fstat(fileno)
             raise error(errno.ENOTSOCK)
+        elif family not in (_DETECTED, AF_INET, AF_INET6, _socket.AF_UNIX):
+            _refuse(family, type)
         self._dsim_endpoint = endpoints.lookup(fileno)
         self._dsim_endpoint.is_nonblocking |= self._dsim_timeout == 0
         self._dsim_descriptor = fileno
@@ -227,7 +242,12 @@ class Socket:
             _close(descriptor)
 
     def __del__(self) -> None:
-        endpoints.close(Socket.detach(self))
+        try:
+            endpoint = endpoints.descriptors.get(getattr(self, "_dsim_descriptor", -1))
+            if endpoint and not endpoint.is_connecting and _shows_resource_warnings():
+                warnings.warn(f"unclosed {self!r}", ResourceWarning, stacklevel=2)
+        finally:
+            endpoints.close(Socket.detach(self))
 
     def __repr__(self) -> str:
         endpoint = self._dsim_endpoint

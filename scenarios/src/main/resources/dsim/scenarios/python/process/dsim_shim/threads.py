@@ -11,6 +11,7 @@ import sys
 import time
 from _thread import get_ident, start_new_thread
 from collections.abc import Callable
+from types import SimpleNamespace
 from typing import Any, NoReturn
 
 from . import channel, reports, scheduler
@@ -121,17 +122,33 @@ def _bootstrap(task: scheduler.Task) -> None:
 
 def _run(thread: Any) -> None:
     try:
+        sys.settrace(_threading._trace_hook)
+        sys.setprofile(_threading._profile_hook)
         thread.run()
     except BaseException as error:
         if not isinstance(error, SystemExit):
             reports.exception(error)
-        _threading.excepthook(_threading.ExceptHookArgs([*sys.exc_info(), thread]))
+        thread._invoke_excepthook(thread)
     finally:
+        sys.settrace(None)  # the program must not run after this thread has passed the baton on
+        sys.setprofile(None)
         thread._dsim_is_alive = False
+
+
+def _print_exception(arguments: Any) -> None:
+    """The original `threading.excepthook`. Without a thread, it would print the real id of the caller."""
+    thread = arguments.thread or SimpleNamespace(name=_ident())
+    _thread._excepthook(_threading.ExceptHookArgs([*arguments[:3], thread]))
 
 
 def _is_alive(thread: object) -> bool:
     return getattr(thread, "_dsim_is_alive", False)
+
+
+def _state_lock(thread: object) -> None:
+    """Before 3.13, a running thread has this private lock. Programs release it, or call `_stop`, to kill the thread."""
+    if _is_alive(thread):
+        reports.unsupported("Thread._stop or Thread._tstate_lock of a running thread")
 
 
 def _join(thread: Any, timeout: float | None = None) -> None:
@@ -190,7 +207,13 @@ def install() -> None:
     replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
     replace(_thread, allocate_lock=Lock, allocate=Lock, start_new_thread=start_daemon, start_new=start_daemon)
     replace(_thread, LockType=Lock, RLock=_threading._PyRLock, _local=_threading.local, _count=lambda: len(_idents) - 1)
-    replace(_threading._PyRLock, __module__="_thread")  # trio insists on it
+    for cls in (Lock, _threading._PyRLock, _threading.local):
+        replace(cls, __module__="_thread")  # trio insists on it
+    if sys.version_info >= (3, 10):
+        replace(_threading, __excepthook__=_print_exception)
+    if sys.version_info < (3, 13):
+        replace(_threading, _start_new_thread=start_daemon)
+        replace(_threading.Thread, _tstate_lock=property(_state_lock, lambda _thread, _lock: None))
     replace(functools, RLock=_threading._PyRLock)  # `cached_property` holds one while the program computes
     replace(os, sched_yield=lambda: time.sleep(0))
     if hasattr(_thread, "lock"):
