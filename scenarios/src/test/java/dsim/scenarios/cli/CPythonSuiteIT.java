@@ -10,6 +10,7 @@ import com.google.common.io.Resources;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.python.process.Interpreter;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -33,14 +34,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * CPython's own tests as the oracle of the shim. Each passes, skips itself, or is refused; or it fails without the simulator too;
- * or {@code differences.txt} has its reason. That list is for Python 3.11, since every version has other tests.
- * {@code -Dmodules=REGEX} selects modules.
+ * or {@code differences.txt} has its reason. Every release of Python has other tests, so with another release than that of the
+ * list, a module with further differences is aborted and names them. {@code -Dmodules=REGEX} selects modules.
  */
 @Tag("proof")
 @EnabledOnOs(OS.LINUX)
 class CPythonSuiteIT {
 
     private static final String PYTHON = System.getenv().getOrDefault("DSIM_PYTHON", "python3");
+    private static final String LISTED_VERSION = "3.11.7";
     private static final List<String> EXPECTED = List.of("passes", "skips", "refused", "listed");
 
     @TempDir
@@ -66,7 +68,7 @@ class CPythonSuiteIT {
     void agreesWithLinux(String module, TestReporter reporter) throws Exception {
         assumeTrue(module.matches(System.getProperty("modules", ".*")));
         PythonLab.assumePython();
-        assumeTrue(succeeds("-c", "import sys, test." + module + "; assert sys.version_info[:2] == (3, 11)"));
+        assumeTrue(succeeds("-c", "import test." + module), "this Python lacks test." + module);
         for (String file : List.of("suite.py", "differences.txt")) {
             Files.writeString(directory.resolve(file), resource(file));
         }
@@ -84,6 +86,9 @@ class CPythonSuiteIT {
             }
         }
         reporter.publishEntry(module, counts.toString());
+        assumeTrue(
+                Interpreter.version().equals(LISTED_VERSION) || (unexplained.isEmpty() && counts.containsKey("passes")),
+                "Python " + Interpreter.version() + " has no list; these differ: " + unexplained);
         assertEquals(Map.of(), unexplained);
         assertTrue(counts.containsKey("passes"), counts.toString());
     }
@@ -97,7 +102,10 @@ class CPythonSuiteIT {
             try {
                 run(module, outcomes);
             } catch (ProgramException e) {
-                assertTrue(outcomes.size() > before, e.getMessage());
+                if (outcomes.size() == before) {
+                    assumeTrue(Interpreter.version().equals(LISTED_VERSION), e.getMessage());
+                    throw e;
+                }
                 String last = Iterables.getLast(outcomes.keySet());
                 outcomes.put(last, e.getMessage().contains("is not supported") ? "refused" : e.getMessage());
             }

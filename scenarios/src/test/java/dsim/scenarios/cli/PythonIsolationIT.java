@@ -37,7 +37,8 @@ class PythonIsolationIT {
         import sqlite3; sqlite3.Connection('mine').execute('create table t(x)')                           | 0
         import sqlite3; sqlite3.connect('').executescript('attach ' + repr('mine') + ' as m; create table m.t(x)') | 0
         import posix; posix.chmod('mine', 0o400)                                                          | 2
-        import io; f = io.FileIO('mine'); os.fchmod(f.fileno(), 0o400)                                    | 2
+        import io; f = io.FileIO('mine', 'w'); f.write(b'x'); os.fchmod(f.fileno(), 0o400)                | 0
+        import posix; os.fchmod(posix.open('mine', os.O_RDONLY), 0o400)                                   | 2
         """)
     void leavesTheUsersFileAsItIs(String program, int exitCode) throws IOException {
         lab.write("mine", "");
@@ -87,6 +88,40 @@ class PythonIsolationIT {
         lab.run(ALONE).assertSays(2, "unlisted []", "not replaced []", "a.py:9: os.openpty is not supported");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        socket.getaddrinfo('ff02::1', 80)                                    | the IPv6 address ff02::1
+        socket.create_connection(('fe80::1%lo', 80))                         | the IPv6 address fe80::1%lo
+        a, b = socket.socketpair(); a.send(b'!', socket.MSG_OOB)             | send with MSG_OOB
+        socket.socket().getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 8)   | getsockopt with TCP_INFO
+        os.dup2(os.pipe()[1], 1)                                             | os.dup2 on a socket or pipe
+        for each in range(3, 99): os.dup2(0, each)                           | that the program has not opened
+        """)
+    void refusesWhatWouldDifferFromLinux(String program, String call) throws IOException {
+        lab.write("a.py", program);
+
+        lab.run(ALONE).assertSays(2, "a.py:2: ", call, "is not supported");
+    }
+
+    @Test
+    void readsTheLinesOfAnOutputThatLeadsToAFile() throws IOException {
+        lab.write("a.py", "os.dup2(os.open('out.log', os.O_WRONLY | os.O_CREAT), 1); print('ready')");
+
+        lab.run(ALONE + "expect: [{finally: {prints: ready}}]").assertSays(0, "out.log");
+    }
+
+    @Test
+    void givesADatabaseTheTimeOfItsLastChange() throws IOException {
+        lab.write("a.py", """
+            import sqlite3
+            database = sqlite3.connect('a.db')
+            time.sleep(3); database.execute('create table t(x)'); time.sleep(4)
+            print('age', round(time.time() - os.path.getmtime('a.db')))
+            """);
+
+        lab.run(ALONE).assertSays(0, "age 4");
+    }
+
     @Test
     void ordersSetsAndRunsSqliteByTheSeed() throws IOException {
         lab.write(
@@ -98,6 +133,10 @@ class PythonIsolationIT {
             from package import Thing
             print([each.n for each in {Thing(n) for n in range(20)}], [each() for each in {Thing(n).get for n in range(20)}])
             print([each() for each in {lambda n=n: n for n in range(20)}])
+            import functools, resource
+            for make in (object, lambda: type('A', (), {}), lambda: [].append, lambda: functools.partial(print)):
+                print([hash(make()) for _ in range(3)])
+            print(resource.getrusage(resource.RUSAGE_SELF), sqlite3.connect('a.db').execute('pragma database_list').fetchall())
             print(*sqlite3.connect(':memory:').execute('select current_timestamp, random()').fetchone())
             """);
         lab.run(ALONE).assertSays(0, "a: 2000-01-01 00:00:00");
@@ -110,9 +149,14 @@ class PythonIsolationIT {
 
     @Test
     void warnsOfRandomNumbersOfNativeCode() throws IOException {
-        lab.write("a.py", "import ssl; ssl.RAND_bytes(4)");
+        lab.write("lib/site-packages/bcrypt.py", "def gensalt(): pass");
+        lab.write("a.py", """
+            import ssl; ssl.RAND_bytes(4)
+            sys.path.insert(0, 'lib/site-packages'); import bcrypt; bcrypt.gensalt()
+            """);
 
-        lab.run(ALONE).assertSays(0, "a.py:2: the native code of ssl", "may not replay");
+        lab.run(ALONE)
+                .assertSays(0, "a.py:2: the native code of ssl", "a.py:3: the native code of bcrypt", "may not replay");
     }
 
     @Test

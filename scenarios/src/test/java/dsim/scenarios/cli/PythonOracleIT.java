@@ -44,6 +44,8 @@ class PythonOracleIT {
                 "controls.py",
                 "multicast.py",
                 "processes.py",
+                "hooks.py",
+                "redirections.py",
                 "streams.py"
             })
     void printsWhatTheProgramPrintsWithoutIt(String program, @TempDir Path directory) throws Exception {

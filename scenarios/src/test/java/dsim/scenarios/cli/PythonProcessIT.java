@@ -146,7 +146,7 @@ class PythonProcessIT {
         import multiprocessing as m; m.Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2
         os.execv('/bin/true', ['true'])                  | 2 | a.py:2: os.execv is not supported
         socket.socket(socket.AF_UNIX)                    | 2 | a.py:2: socket(AF_UNIX, SOCK_STREAM) is not
-        import io; io.FileIO('x', 'w')                   | 2 | writing x without open()
+        import _io; _io.FileIO('x', 'w')                 | 2 | writing x without open()
         import _signal; _signal.raise_signal(9)          | 2 | was killed or has crashed
         """)
     void reportsTroubleWithItsPlace(String program, int exitCode, String message) throws IOException {

@@ -49,8 +49,7 @@ final class ForkServer {
         for (String file : filesOfShim()) {
             Files.write(shim.resolve(file), Resources.toByteArray(resource(file)));
         }
-        ProcessBuilder builder = new ProcessBuilder(
-                        executable, "-S", "-B", "-m", SHIM + ".server", directory.toString())
+        ProcessBuilder builder = new ProcessBuilder(executable, "-S", "-B", "-m", SHIM, directory.toString())
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         setEnvironment(builder.environment(), hashSeed);

@@ -32,14 +32,14 @@ TABLE = {
     "os": Calls(
         "posix",
         simulated="""
-            _exit abort access chdir chmod chown close cpu_count dup dup2 fchmod fchown fork fstat get_blocking
+            DirEntry _exit abort access chdir chmod chown close cpu_count dup dup2 fchmod fchown fork fstat get_blocking
             get_inheritable get_terminal_size getcwd getcwdb getloadavg getlogin getpgid getpgrp getpid getppid
             getpriority getrandom getsid getxattr kill killpg lchmod lchown link listdir listxattr lockf lstat mkdir
             open pathconf pipe pipe2 read readinto readlink readv remove rename replace rmdir scandir sched_getaffinity
             sched_setaffinity sched_yield sendfile set_blocking set_inheritable setpgid setpgrp setpriority setsid stat
             statvfs sync system times truncate uname unlink urandom utime wait wait3 wait4 waitpid write writev""",
         harmless="""
-            DirEntry WCOREDUMP WEXITSTATUS WIFCONTINUED WIFEXITED WIFSIGNALED WIFSTOPPED WSTOPSIG WTERMSIG
+            WCOREDUMP WEXITSTATUS WIFCONTINUED WIFEXITED WIFSIGNALED WIFSTOPPED WSTOPSIG WTERMSIG _clearenv
             _create_environ confstr copy_file_range ctermid device_encoding fdatasync fpathconf fspath fstatvfs fsync
             ftruncate getegid geteuid getgid getgrouplist getgroups getresgid getresuid getuid isatty lseek major
             makedev memfd_create minor nice posix_fadvise posix_fallocate pread preadv putenv pwrite pwritev

@@ -21,6 +21,10 @@ def connect(descriptor: int) -> None:
     _descriptor = descriptor
 
 
+def uses(descriptor: int) -> bool:
+    return descriptor == _descriptor
+
+
 def encode(text: str) -> str:
     return text.encode("utf-8", "replace").hex()
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import datetime
 import os
+import resource
+import sys
 import time
 from time import asctime, gmtime, localtime, strftime
 from typing import Any
@@ -16,6 +18,9 @@ SHORTEST_SLEEP_SECONDS = 50e-6
 
 BOOTED_NANOS = 1000 * 10**9
 """The monotonic clock at the first start of the node. Programs take 0 for "long ago"."""
+
+_WALL_CLOCKS = (time.CLOCK_REALTIME, 5, 8, 11) if sys.platform == "linux" else (time.CLOCK_REALTIME,)
+"""Linux also has CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM and CLOCK_TAI."""
 
 restarted_nanos = 0
 """The time from the first start of the node to that of this process."""
@@ -51,7 +56,15 @@ def _time() -> float:
 
 
 def _clock_ns(clock: int) -> int:
-    return _time_ns() if clock == time.CLOCK_REALTIME else _monotonic_ns()
+    if clock in (time.CLOCK_PROCESS_CPUTIME_ID, time.CLOCK_THREAD_CPUTIME_ID):
+        return _uptime_ns()
+    return _time_ns() if clock in _WALL_CLOCKS else _monotonic_ns()
+
+
+def _usage(who: int) -> resource.struct_rusage:
+    """It agrees with `time.process_time`."""
+    fields: Any = (0.0 if who == resource.RUSAGE_CHILDREN else scheduler.now / 1e9, 0.0, *[0] * 14)
+    return resource.struct_rusage(fields)
 
 
 def _set_ns(_clock: int, nanos: int) -> None:
@@ -109,5 +122,6 @@ def install() -> None:
         strftime=lambda pattern, fields=None: strftime(pattern, fields or _localtime()),
     )
     replace(os, times=_times)
+    replace(resource, getrusage=_usage)
     replace_in_c_class(datetime.datetime, now=classmethod(_now), utcnow=classmethod(_utcnow))
     replace_in_c_class(datetime.date, today=classmethod(_today))

@@ -36,7 +36,8 @@ def _run(command: Any, call: str) -> tuple[int, str]:
     name = os.path.basename(path)
     if name in ("", "clear", "cls", "color", "title", "cls||clear") or line == "uname -p":  # `platform` asks
         return 0, ""
-    if name == "fc-list":  # matplotlib asks, and does without
+    if name == "fc-list" or line == "file -b " + os.path.realpath(sys.executable):
+        # matplotlib and `platform` ask, and do without
         raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), name)
     if name not in ("ping", "hostname") or any(operator in line for operator in ("|", ";", "&&")):
         reports.unsupported(f"{call}({line!r})")

@@ -14,7 +14,7 @@ from builtins import id as address_of
 from collections.abc import Callable
 from typing import Any
 
-from . import clock, disk, entropy, files, locks, native, reports, scheduler
+from . import clock, disk, entropy, files, locks, native, reports, scheduler, timestamps
 from .patching import after_import, replace, replace_in_c_class
 
 _COMPANIONS = ("-wal", "-shm", "-journal")
@@ -40,6 +40,7 @@ def _on_disk(name: str) -> str:
         if not path.endswith("-shm"):  # an index, which SQLite rebuilds
             files.report_input(path)
         real = files.to_write(path)
+        timestamps.databases.add(real)
     return real
 
 

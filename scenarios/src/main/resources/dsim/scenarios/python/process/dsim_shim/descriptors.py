@@ -13,10 +13,10 @@ import termios
 from collections.abc import Callable, Iterable
 from fcntl import fcntl as real_fcntl
 from fcntl import ioctl as real_ioctl
-from os import close, read, write
+from os import close, dup, dup2
 from typing import Any
 
-from . import endpoints, locks, names, originals, reports, sockets, terminal
+from . import channel, endpoints, locks, names, originals, reports, sockets, terminal
 from .patching import replace
 
 SIOCGIFADDR = 0x8915
@@ -44,14 +44,18 @@ def _on_socket(descriptor: int, call: Callable[..., Any], argument: object) -> A
 
 def _read(descriptor: int, size: int) -> Any:
     if descriptor in endpoints.descriptors:
+        if endpoints.lookup(descriptor).pipe_end == os.O_WRONLY:
+            raise endpoints.error(errno.EBADF)
         return _on_socket(descriptor, socket.socket.recv, size)
-    return terminal.read(size) if descriptor == 0 else read(descriptor, size)
+    return terminal.read(descriptor, size)
 
 
 def _write(descriptor: int, data: bytes) -> Any:
     if descriptor in endpoints.descriptors:
+        if endpoints.lookup(descriptor).pipe_end == os.O_RDONLY:
+            raise endpoints.error(errno.EBADF)
         return _on_socket(descriptor, socket.socket.send, data)
-    return terminal.write(bytes(data)) if descriptor in (1, 2) else write(descriptor, data)
+    return terminal.write(descriptor, data)
 
 
 def _readv(descriptor: int, buffers: Iterable[Any]) -> int:
@@ -60,11 +64,34 @@ def _readv(descriptor: int, buffers: Iterable[Any]) -> int:
 
 
 def _close(descriptor: int) -> None:
+    if channel.uses(descriptor):
+        reports.unsupported("os.close of a descriptor that the program has not opened")
+    terminal.descriptors.pop(descriptor, None)
     (endpoints.close if descriptor in endpoints.descriptors else close)(descriptor)
 
 
+def _on_copy(descriptor: int, copy: int) -> int:
+    """If the copy was standard output and now leads to a file, its lines count as those of that file."""
+    originals.on_copy(descriptor, copy)
+    if descriptor in terminal.descriptors:
+        terminal.descriptors[copy] = terminal.descriptors[descriptor]
+    elif copy in (1, 2) and (name := originals.name_of(descriptor)):
+        terminal.descriptors[copy] = terminal.Lines(name)
+    else:
+        terminal.descriptors.pop(copy, None)
+    return copy
+
+
+def _dup2(fd: int, fd2: int, inheritable: bool = True) -> int:
+    if fd in endpoints.descriptors or fd2 >= endpoints.FIRST_DESCRIPTOR:
+        reports.unsupported("os.dup2 on a socket or pipe")
+    if channel.uses(fd2):
+        reports.unsupported("os.dup2 onto a descriptor that the program has not opened")
+    return _on_copy(fd, dup2(fd, fd2, inheritable))
+
+
 def _fcntl(descriptor: int, command: int, argument: int = 0) -> int:
-    owner = endpoints.lookup(descriptor) if descriptor else terminal.keyboard
+    owner = terminal.keyboard if terminal.is_keyboard(descriptor) else endpoints.lookup(descriptor)
     if command == fcntl.F_GETFL:
         return os.O_RDWR | os.O_NONBLOCK * owner.is_nonblocking
     if command == fcntl.F_GETFD:
@@ -97,14 +124,14 @@ def _ioctl(_descriptor: int, request: int, argument: object = 0, _mutates: bool 
 
 def _fstat(descriptor: int) -> os.stat_result:
     endpoint = endpoints.lookup(descriptor)
-    mode = stat.S_IFIFO | 0o600 if endpoint.is_pipe else stat.S_IFSOCK | 0o777
+    mode = stat.S_IFIFO | 0o600 if endpoint.pipe_end is not None else stat.S_IFSOCK | 0o777
     return os.stat_result((mode, endpoint.serial, 0, 1, os.getuid(), os.getgid(), 0, 0, 0, 0))
 
 
 def _pipe(flags: int = 0) -> tuple[int, ...]:
     ends = tuple(end.detach() for end in socket.socketpair())
-    for endpoint in map(endpoints.lookup, ends):
-        endpoint.is_pipe = True
+    for endpoint, end in zip(map(endpoints.lookup, ends), (os.O_RDONLY, os.O_WRONLY)):
+        endpoint.pipe_end = end
         endpoint.is_nonblocking |= bool(flags & os.O_NONBLOCK)
     return ends
 
@@ -122,7 +149,8 @@ def _fcntl_of_file(descriptor: int, command: int, argument: Any = 0) -> Any:
         return locks.acquire(descriptor, lambda _: real_fcntl(descriptor, at_once, argument), waits=at_once != command)
     if command not in _HARMLESS_COMMANDS:
         reports.unsupported(f"fcntl.fcntl with command {command}")
-    return real_fcntl(descriptor, command, argument)
+    result = real_fcntl(descriptor, command, argument)
+    return _on_copy(descriptor, result) if command in (fcntl.F_DUPFD, fcntl.F_DUPFD_CLOEXEC) else result
 
 
 def _ioctl_of_file(descriptor: int, request: int, *args: Any) -> Any:
@@ -142,14 +170,14 @@ def _divert(
 
     def call(file: Any, *args: Any, **options: Any) -> Any:
         descriptor = file.fileno() if hasattr(file, "fileno") else file
-        is_simulated = descriptor in endpoints.descriptors or (on_input and descriptor == 0)
+        is_simulated = descriptor in endpoints.descriptors or (on_input and terminal.is_keyboard(descriptor))
         return (simulated if is_simulated else real)(descriptor, *args, **options)
 
     replace(module, **{name: call})
 
 
 def start() -> None:
-    replace(os, read=_read, write=_write, close=_close, pipe=_pipe, pipe2=_pipe)
+    replace(os, read=_read, write=_write, close=_close, pipe=_pipe, pipe2=_pipe, dup2=_dup2)
     replace(os, readv=_readv, writev=lambda descriptor, buffers: _write(descriptor, b"".join(buffers)))
     if hasattr(os, "readinto"):
         replace(os, readinto=lambda descriptor, buffer: _readv(descriptor, [buffer]))
@@ -159,8 +187,6 @@ def start() -> None:
     _divert(os, "set_blocking", _set_blocking, on_input=True)
     _divert(os, "get_inheritable", lambda descriptor: descriptor in endpoints.inheritable)
     _divert(os, "set_inheritable", endpoints.set_inheritable)
-    _divert(os, "dup", lambda descriptor: endpoints.lookup(descriptor).open())
+    _divert(os, "dup", lambda descriptor: endpoints.lookup(descriptor).open(), lambda file: _on_copy(file, dup(file)))
     _divert(os, "fstat", _fstat)
     _divert(os, "sendfile", _sendfile)
-    for name in ("fdopen", "dup2"):
-        _divert(os, name, reports.refusal(f"os.{name} on a socket or pipe"))

@@ -134,6 +134,13 @@ def to_read(path: str) -> str:
     return os.path.join(*_locate(path))
 
 
+def hide_views(text: str) -> str:
+    """A text with the program's paths in the place of real ones, which SQLite knows and tells."""
+    for root, view in _views.items():
+        text = text.replace(view + os.sep, root)
+    return text
+
+
 def is_original(path: str) -> bool:
     """Whether a path leads to a file outside the node's disk."""
     try:

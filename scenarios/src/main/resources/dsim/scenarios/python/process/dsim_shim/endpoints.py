@@ -67,7 +67,7 @@ class Endpoint:
         self.empty_reads = 0
         self.empty_read_at = -1
         self.changes = 0  # for edge-triggered polling
-        self.is_pipe = False
+        self.pipe_end: int | None = None  # O_RDONLY or O_WRONLY; None for a socket
         self.is_nonblocking = False
         self.is_listening = False
         self.is_connecting = False
@@ -97,6 +97,9 @@ class Endpoint:
 
     def is_writable(self) -> bool:
         return not (self.is_connecting or self.is_listening)
+
+    def has_lost_twin(self) -> bool:
+        return self.twin is not None and not self.twin.references
 
     def take_error(self) -> int:
         number, self.error = self.error, 0
@@ -158,7 +161,7 @@ class Endpoint:
 
     def write(self, data: bytes) -> None:
         self.raise_error()
-        if self.is_shut or not self.is_connected or (self.twin and not self.twin.references):
+        if self.is_shut or not self.is_connected or self.has_lost_twin():
             raise error(errno.EPIPE)
         if self.twin:
             self.twin.stream += data
@@ -173,6 +176,7 @@ class Endpoint:
         elif self.kind == SOCK_STREAM:
             channel.send("shutdown", self.number)
         self.is_shut = True
+        self.changes += self.has_fin
         self.is_connected = not self.has_fin
 
     @staticmethod

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import random
 from collections.abc import Callable
 from typing import Any
 
 from . import reports
-from .patching import after_import, hide, replace
+from .patching import after_import, hide, replace, replace_in_c_class
 
 PROCESSORS = 8
 """It decides the size of thread pools."""
@@ -27,11 +26,15 @@ _NATIVE_SOURCES = {
     _KEYS + "x25519": "X25519PrivateKey.generate",
     _KEYS + "x448": "X448PrivateKey.generate",
     "cryptography.hazmat.primitives._serialization": "BestAvailableEncryption.__init__",
+    "cryptography.hazmat.primitives.ciphers.aead": """
+        AESCCM.generate_key AESGCM.generate_key AESGCMSIV.generate_key AESOCB3.generate_key AESSIV.generate_key
+        ChaCha20Poly1305.generate_key""",
+    "bcrypt": "gensalt",
     "OpenSSL.crypto": "PKey.generate_key",
     "nacl.bindings": "crypto_box_keypair crypto_box_seal crypto_kx_keypair crypto_sign_keypair randombytes",
     "_ssl": "RAND_bytes RAND_pseudo_bytes",
 }
-"""The functions, by module, with which packages use the generator of OpenSSL or libsodium."""
+"""The functions, by module, with which packages use the generator of OpenSSL, libsodium or the kernel."""
 
 _source = random.Random(0)
 _seed_generator = random.Random.seed
@@ -74,8 +77,11 @@ def _warn_of_native_sources(module: Any) -> None:
         owner = getattr(module, cls, None) if cls else module
         if function := owner and getattr(owner, name, None):
             call = _with_warning(function, f"the native code of {package} ({path.removesuffix('.__init__')})")
-            with contextlib.suppress(TypeError):  # a later version may have the class in native code
-                replace(owner, **{name: staticmethod(call) if hasattr(function, "__self__") and cls else call})
+            replacement = {name: staticmethod(call) if hasattr(function, "__self__") and cls else call}
+            try:
+                replace(owner, **replacement)
+            except TypeError:  # the class is in native code
+                replace_in_c_class(owner, **replacement)
 
 
 def install() -> None:

@@ -9,21 +9,22 @@ import io
 import os
 import time
 import weakref
+from _io import FileIO
 from builtins import open as real_open
 from collections.abc import Callable, Iterator
 from os import chdir, listdir, stat
 from os import open as real_os_open
 from typing import Any
 
-from . import disk, endpoints, originals, reports, terminal, timestamps
-from .patching import after_import, hide, replace
+from . import disk, endpoints, originals, pipes, reports, terminal, timestamps
+from .patching import after_import, extend, hide, replace
 
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
 _HIDDEN = ("dsim-runs", "__pycache__")
 """They appear between a run and its replay."""
 
-_STANDARD_STREAMS = {0: 0, 1: 1, 2: 2, "/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
+_STANDARD_STREAMS = {"/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
 _RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 
@@ -122,18 +123,29 @@ def _open(
     closefd: bool = True,
     opener: Callable[[str, int], int] | None = None,
 ) -> Any:
-    if isinstance(file, (int, str)) and file in _STANDARD_STREAMS:
-        return (terminal.Device if "b" in mode else terminal.text_stream)(_STANDARD_STREAMS[file])
+    if isinstance(file, (int, str)) and (file in _STANDARD_STREAMS or file in terminal.descriptors):
+        descriptor = file if isinstance(file, int) else _STANDARD_STREAMS[file]
+        return (terminal.Device if "b" in mode else terminal.text_stream)(descriptor)
     if isinstance(file, int) and file in endpoints.descriptors:
-        reports.unsupported("open on a socket or pipe")
+        return _flushed_at_exit(pipes.open_file(file, mode, buffering, encoding, errors, newline, closes=closefd))
     opened: Any = real_open(file, mode, buffering, encoding, errors, newline, closefd, opener or _os_open)
     if not opened.writable():
         return opened
     if "b" not in mode and not isinstance(file, int) and file != os.devnull:
         opened = LogFile(opened.detach(), encoding, errors, newline, line_buffering=buffering == 1)
         replace(opened, mode=mode, lines=terminal.Lines(os.path.basename(os.fsdecode(file))))
-    _open_files.append(weakref.ref(opened, _open_files.remove))
-    return opened
+    return _flushed_at_exit(opened)
+
+
+def _flushed_at_exit(file: Any) -> Any:
+    _open_files.append(weakref.ref(file, _open_files.remove))
+    return file
+
+
+def _open_raw(raw: Any, file: Any, mode: str = "r", closefd: bool = True, opener: Any = None) -> None:
+    if isinstance(file, int) and (file in endpoints.descriptors or file in terminal.descriptors):
+        reports.unsupported("io.FileIO on a socket, a pipe or the terminal")
+    FileIO.__init__(raw, file, mode, closefd, opener or _os_open)
 
 
 def is_redirected(frame: Any) -> bool:
@@ -142,7 +154,10 @@ def is_redirected(frame: Any) -> bool:
 
 
 def _listdir(path: Any = ".") -> list[Any]:
-    names = sorted(name for name in _on_disk(listdir, disk.to_read, "path")(path) if name not in _HIDDEN)
+    if isinstance(path, int):
+        originals.make_own(path, "os.listdir")
+    entries = _on_disk(listdir, disk.to_read, "path")("." if path is None else path)
+    names = sorted(name for name in entries if name not in _HIDDEN)
     return list(map(os.fsencode, names)) if isinstance(path, bytes) else names
 
 
@@ -154,11 +169,20 @@ class DirEntry:
     def __fspath__(self) -> str:
         return self.path
 
+    def __repr__(self) -> str:
+        return f"<DirEntry {self.name!r}>"
+
+    def inode(self) -> int:
+        return self.stat().st_ino
+
     def is_dir(self, **_: bool) -> bool:
         return os.path.isdir(self.path)
 
     def is_file(self, **_: bool) -> bool:
         return os.path.isfile(self.path)
+
+    def __class_getitem__(cls, _: object) -> type[DirEntry]:
+        return cls
 
     def is_symlink(self) -> bool:
         return False
@@ -251,5 +275,7 @@ def install() -> None:
     replace(os, **{name: once_mounted(vars(os)[name], call) for name, call in simulated.items() if name in vars(os)})
     for module in (builtins, io):
         replace(module, open=once_mounted(real_open, _open))
+    replace(os, DirEntry=DirEntry)
+    extend(io, "FileIO", __init__=once_mounted(FileIO.__init__, _open_raw))
     hide("_dbm", "_gdbm", "dbm.sqlite3")  # they open files themselves; `shelve` then uses `dbm.dumb`
     after_import("readline", _redirect_history)

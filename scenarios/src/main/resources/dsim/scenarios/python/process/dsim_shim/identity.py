@@ -8,17 +8,18 @@ does leaves those numbers as they are.
 from __future__ import annotations
 
 import builtins
+import functools
 import gc
 import itertools
 import re
 import sys
 import weakref
 from builtins import id as address_of
-from types import FunctionType, MethodType
+from types import BuiltinMethodType, CoroutineType, FunctionType, GeneratorType, MethodType
 from typing import Any
 
 from . import native, reports
-from .patching import after_import, hide, replace_in_c_class
+from .patching import SlotWrapper, after_import, hide, replace_in_c_class
 
 _LIBRARY_MODULES = (
     "threading",
@@ -65,8 +66,13 @@ class Numbering:
 _visible = Numbering(1)
 _others = Numbering(1)
 
-_older_functions: dict[int, tuple[int, FunctionType]] = {}
-"""By address, the functions that keep their hash, since the library may have them in a dictionary already."""
+_NATIVE_TYPES: tuple[type, ...] = (
+    type, FunctionType, MethodType, BuiltinMethodType, GeneratorType, CoroutineType, functools.partial,
+)  # fmt: skip
+"""The types written in C whose objects get numbers too."""
+
+_older: dict[int, tuple[int, object]] = {}
+"""By address, the objects of these types that keep their hash, since the library may have them in a dictionary."""
 
 _visible_classes: dict[str, weakref.WeakValueDictionary[int, type]] = {
     "__hash__": weakref.WeakValueDictionary(),
@@ -84,13 +90,14 @@ def _hash(thing: object) -> int:
     return (_visible if _is_visible(thing, "__hash__") else _others).of(thing)
 
 
-def _hash_function(function: FunctionType) -> int:
-    older = _older_functions.get(address_of(function))
-    return older[0] if older else _others.of(function)
-
-
-def _hash_method(method: MethodType) -> int:
-    return hash((_others.of(method.__self__), _others.of(method.__func__)))
+def _hash_native(thing: Any) -> int:
+    if type(thing) is MethodType:  # each lookup makes a new one
+        return hash((_others.of(thing.__self__), _others.of(thing.__func__)))
+    if older := _older.get(address_of(thing)):
+        return older[0]
+    if type(thing) is BuiltinMethodType:
+        return hash((_others.of(thing.__self__), thing.__name__))
+    return _others.of(thing)
 
 
 def _repr(thing: object) -> str:
@@ -133,8 +140,12 @@ def _id(thing: object) -> int:
     return _visible.of(thing) if is_numbered else address_of(thing)
 
 
-def _number_callables() -> None:
-    """Types written in C do not look `__hash__` up. These two get the slot of a Python class, which does."""
+def _subclasses(cls: type) -> list[type]:
+    return [cls, *(each for subclass in type.__subclasses__(cls) for each in _subclasses(subclass))]
+
+
+def _number_native_objects() -> None:
+    """Types written in C do not look `__hash__` up. They get the slot of a Python class, which does."""
 
     def words(cls: type) -> Any:
         return (native.ctypes.c_void_p * (_HASH_SLOT + 1)).from_address(address_of(cls))
@@ -144,10 +155,13 @@ def _number_callables() -> None:
     get_slot.restype = native.ctypes.c_void_p
     slot = get_slot(native.ctypes.py_object(probe), _HASH_SLOT_ID)
     if words(probe)[_HASH_SLOT] == slot:  # else this build has another layout
-        _older_functions.update({address_of(f): (hash(f), f) for f in gc.get_objects() if type(f) is FunctionType})
-        replace_in_c_class(FunctionType, __hash__=_hash_function)
-        replace_in_c_class(MethodType, __hash__=_hash_method)
-        words(FunctionType)[_HASH_SLOT] = words(MethodType)[_HASH_SLOT] = slot
+        for thing in (*gc.get_objects(), *_subclasses(object)):
+            if issubclass(type(thing), _NATIVE_TYPES):
+                _older[address_of(thing)] = hash(thing), thing
+        for cls in _NATIVE_TYPES:
+            replace_in_c_class(cls, __hash__=SlotWrapper("__hash__", _hash_native))
+        for cls in (*_NATIVE_TYPES, *_subclasses(type), object):
+            words(cls)[_HASH_SLOT] = slot
 
 
 def start(seed: int) -> None:
@@ -159,8 +173,8 @@ def start(seed: int) -> None:
 def install() -> None:
     hide("_asyncio")
     vars(builtins)["id"] = _id
-    replace_in_c_class(object, __hash__=_hash, __repr__=_repr)
+    replace_in_c_class(object, __hash__=SlotWrapper("__hash__", _hash), __repr__=SlotWrapper("__repr__", _repr))
     if native.ctypes:
-        _number_callables()
+        _number_native_objects()
     for name in _LIBRARY_MODULES:
         after_import(name, _stabilize_module)

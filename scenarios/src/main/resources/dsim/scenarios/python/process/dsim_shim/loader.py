@@ -16,7 +16,7 @@ from builtins import open as real_open
 from importlib.machinery import SourceFileLoader
 from os import getpid, listdir, rename
 
-from . import channel, identity, patching, preemption, reports, scheduler
+from . import channel, disk, identity, patching, preemption, reports, scheduler
 
 _ALWAYS_LOADED = frozenset(("os", "io", "abc", "codecs", "site", "stat", "__main__", *sys.builtin_module_names))
 
@@ -39,7 +39,7 @@ def _compile(source: bytes, path: str) -> types.CodeType:
 
 
 def _load(path: str) -> types.CodeType:
-    with real_open(path, "rb") as file:
+    with real_open(disk.to_read(path), "rb") as file:
         source = file.read()
     cached = os.path.join(cache, hashlib.sha256(bytes([preemption.is_on]) + os.fsencode(path) + source).hexdigest())
     if not os.path.exists(cached):

@@ -97,7 +97,8 @@ def _run_main(setup: dict[str, Any]) -> int:
     except SystemExit as request:
         if request.code is None or isinstance(request.code, int):
             return request.code or 0
-        print(request.code, file=sys.stderr)
+        with contextlib.suppress(OSError, ValueError):  # the program may have closed it
+            print(request.code, file=sys.stderr)
         return 1
     except BaseException as error:
         reports.exception(error)

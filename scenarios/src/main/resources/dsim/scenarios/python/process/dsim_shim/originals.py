@@ -12,6 +12,9 @@ from . import disk, reports
 _paths: dict[disk.Inode, str] = {}
 """The files that this process has opened: the path of each that is the user's, and "" for each of the node."""
 
+_names: dict[disk.Inode, str] = {}
+"""The last part of the path of each that is the node's."""
+
 _readers: dict[int, disk.Inode] = {}
 
 
@@ -20,6 +23,18 @@ def on_open(descriptor: int, path: str, real: str) -> None:
     _paths[file] = "" if disk.is_own(real) else disk.absolute(path)
     if _paths[file]:
         _readers[descriptor] = file
+    else:
+        _names[file] = os.path.basename(path)
+
+
+def on_copy(descriptor: int, copy: int) -> None:
+    if descriptor in _readers:
+        _readers[copy] = _readers[descriptor]
+
+
+def name_of(descriptor: int) -> str:
+    """The name of a file of the node; empty for anything else."""
+    return _names.get(disk.inode(fstat(descriptor)), "")
 
 
 def is_own(descriptor: int) -> bool:

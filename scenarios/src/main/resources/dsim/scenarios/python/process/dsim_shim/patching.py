@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import functools
 import gc
 import sys
 import types
+from abc import ABCMeta
 from collections.abc import Callable
 from importlib.machinery import BuiltinImporter, ExtensionFileLoader, SourceFileLoader
 from typing import Any
@@ -24,6 +26,16 @@ class Builtin:
         return self._function(*args, **options)
 
 
+class SlotWrapper(Builtin):
+    """A method that, like `object.__hash__`, is neither a function nor a method to `inspect`."""
+
+    def __init__(self, name: str, function: Callable[..., Any]) -> None:
+        super().__init__("builtins", name, function)
+
+    def __get__(self, thing: object, _cls: type | None = None) -> Callable[..., Any]:
+        return self if thing is None else functools.partial(self._function, thing)
+
+
 def replace(owner: object, /, **replacements: object) -> None:
     """Sets attributes of a module or class."""
     for name, value in replacements.items():
@@ -35,6 +47,27 @@ def replace_in_c_class(owner: type, /, **replacements: object) -> None:
     """Sets attributes of an immutable class. A subclass in its place would print and pickle differently."""
     gc.get_referents(vars(owner))[0].update(replacements)
     getattr(sys, "_clear_internal_caches", sys._clear_type_cache)()
+
+
+class _StandIn(ABCMeta):
+    """The type of a subclass that has taken the place of its base: objects that C code makes still belong to it."""
+
+    def __instancecheck__(cls, thing: object) -> bool:
+        return cls.__subclasscheck__(type(thing))
+
+    def __subclasscheck__(cls, other: type) -> bool:
+        return type.__subclasscheck__(vars(cls).get("_dsim_base", cls), other)
+
+
+def extend(module: object, name: str, /, **methods: object) -> None:
+    """Puts a subclass in the place of a class written in C."""
+    base = getattr(module, name)
+
+    def describe(thing: object) -> str:
+        return str(base.__repr__(thing)).replace(f"<{name} ", f"<{base.__module__}.{name} ")
+
+    attributes = {"__module__": base.__module__, "__repr__": describe, "_dsim_base": base, **methods}
+    setattr(module, name, _StandIn(name, (base,), attributes))
 
 
 def hide(*modules: str) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import operator
+import os
 import select
 from collections.abc import Callable, Iterable
 from os import fstat
@@ -27,14 +28,18 @@ def _descriptor(file: Any) -> int:
 
 def _events(descriptor: int) -> int:
     if endpoint := endpoints.descriptors.get(descriptor):
+        if endpoint.pipe_end == os.O_RDONLY:
+            return POLLIN * bool(endpoint.stream) | POLLHUP * endpoint.has_eof
+        if endpoint.pipe_end == os.O_WRONLY:
+            return POLLOUT | POLLERR * endpoint.has_eof
         return (
             POLLIN * endpoint.is_readable()
             | POLLOUT * endpoint.is_writable()
             | POLLERR * bool(endpoint.error)
-            | POLLHUP * endpoint.is_idle()
+            | POLLHUP * (endpoint.is_idle() or endpoint.has_lost_twin())
             | POLLRDHUP * endpoint.has_eof
         )
-    if descriptor == 0:
+    if terminal.is_keyboard(descriptor):
         return POLLIN * bool(terminal.keyboard.typed)
     try:
         fstat(descriptor)
@@ -57,7 +62,7 @@ def _select(
 ) -> tuple[list[Any], ...]:
     if timeout is not None and timeout < 0:
         raise ValueError("timeout must be non-negative")
-    lists = {POLLIN: readers, POLLOUT: writers, POLLPRI: others}
+    lists = {POLLIN | POLLHUP | POLLERR: readers, POLLOUT: writers, POLLPRI: others}
     watched = [(file, _descriptor(file), event) for event, files in lists.items() for file in files]
     if any(_events(descriptor) == POLLNVAL for _, descriptor, _ in watched):
         raise endpoints.error(errno.EBADF)

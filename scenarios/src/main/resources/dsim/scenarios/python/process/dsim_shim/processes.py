@@ -6,10 +6,10 @@ A process whose threads all wait gives each of its children a turn, and then ret
 from __future__ import annotations
 
 import faulthandler
-import io
 import os
 import pickle
 import signal
+from _io import BufferedReader, BufferedWriter, FileIO
 from collections.abc import Callable
 from os import _exit, close, fork, getpid, pipe, waitpid
 from typing import NoReturn
@@ -29,6 +29,7 @@ class Entry:
         self.group = group
         self.session = session
         self.signals: list[int] = []
+        self.ignores_children = False  # with SIG_IGN for SIGCHLD, it need not wait for them
         self.exit_code: int | None = None  # negative for a signal
 
 
@@ -37,8 +38,8 @@ class Relative:
 
     def __init__(self, real_pid: int, incoming: int, outgoing: int) -> None:
         self.real_pid = real_pid
-        self._incoming = io.BufferedReader(io.FileIO(incoming, "r"))
-        self._outgoing = io.BufferedWriter(io.FileIO(outgoing, "w"))
+        self._incoming = BufferedReader(FileIO(incoming, "r"))
+        self._outgoing = BufferedWriter(FileIO(outgoing, "w"))
 
     def give_turn(self, deadline: int | None) -> None:
         """The deadline is -1 if there is none, and None if the process and all its descendants are gone."""
@@ -114,6 +115,8 @@ def _leave_table(exit_code: int) -> None:
     table[_pid].exit_code = exit_code
     if parent := table.get(table[_pid].parent):
         parent.signals.append(int(signal.SIGCHLD))
+        if parent.ignores_children:
+            table[_pid].parent = INIT
     for entry in table.values():
         if entry.parent == _pid:
             entry.parent = INIT
@@ -173,7 +176,7 @@ def _become(pid: int) -> None:
     """dsim sends SIGTERM to a process that does not answer, and reads from a file where it was."""
     global _pid
     _pid = pid
-    faulthandler.register(signal.SIGTERM, io.FileIO(f"{_stacks}/{getpid()}", "w"), chain=True)
+    faulthandler.register(signal.SIGTERM, FileIO(f"{_stacks}/{getpid()}", "w"), chain=True)
 
 
 def start(stacks: str, await_dsim: Callable[[int], None], on_signal: Callable[[int], None]) -> None:

@@ -47,8 +47,7 @@ def _waitpid(pid: int, options: int) -> tuple[int, int]:
 
 def _wait4(pid: int, options: int) -> tuple[int, int, Any]:
     """Computing takes no virtual time, so a child has used none."""
-    usage: Any = (0.0, 0.0, *[0] * 14)
-    return *_waitpid(pid, options), resource.struct_rusage(usage)
+    return *_waitpid(pid, options), resource.getrusage(resource.RUSAGE_CHILDREN)
 
 
 def _setpgid(pid: int, group: int) -> None:

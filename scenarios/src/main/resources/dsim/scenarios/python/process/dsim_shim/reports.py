@@ -11,7 +11,7 @@ from collections.abc import Callable
 from types import FrameType
 from typing import Any, NoReturn
 
-from . import channel
+from . import channel, disk
 from .patching import after_import, replace
 
 TEXT_MAX = 2000
@@ -35,7 +35,7 @@ def is_program(path: str) -> bool:
 
 def portable(text: str) -> str:
     """The text as a word of the channel, without what differs between processes and machines."""
-    text = text.replace(_SHIM, "dsim_shim/").replace(_LIBRARY, "")
+    text = disk.hide_views(text).replace(_SHIM, "dsim_shim/").replace(_LIBRARY, "")
     if folder != os.sep and folder in text:
         text = re.sub(re.escape(folder) + r"(?![\w-])", ".", text.replace(folder + os.sep, ""))
     return channel.encode(_MEMORY_ADDRESS.sub("0", text)[:TEXT_MAX])

@@ -102,6 +102,8 @@ def main() -> None:
     children: set[int] = set()
     try:
         _serve(directory, children)
+    except Exception:
+        traceback.print_exc()  # now, since this process ends with its group
     finally:
         for child in children:
             os.kill(child, signal.SIGKILL)

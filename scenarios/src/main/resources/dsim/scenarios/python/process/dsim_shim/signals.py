@@ -7,7 +7,9 @@ import errno
 import operator
 import os
 import signal
+import sys
 from collections.abc import Iterable
+from types import FrameType
 from typing import Any
 
 from . import endpoints, processes, relatives, reports, scheduler, threads
@@ -16,7 +18,7 @@ from .patching import replace
 _STOPPING = (signal.SIGSTOP, signal.SIGTSTP)
 _HARMLESS = (signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIGWINCH)
 
-_handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler}
+_handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGPIPE: signal.SIG_IGN}
 _masks: dict[scheduler.Task, set[int]] = {}
 _pending: set[int] = set()
 """The signals that the main thread has blocked."""
@@ -42,7 +44,15 @@ def _signal(number: int, handler: object) -> Any:
     if number in (signal.SIGKILL, signal.SIGSTOP):
         raise endpoints.error(errno.EINVAL)
     previous, _handlers[number] = _getsignal(number), handler
+    processes.table[os.getpid()].ignores_children = _getsignal(signal.SIGCHLD) == signal.SIG_IGN
     return previous
+
+
+def _interrupted_frame() -> FrameType | None:
+    frame: FrameType | None = sys._getframe()
+    while frame and frame.f_globals.get("__package__") == __package__:
+        frame = frame.f_back
+    return frame
 
 
 def _set_wakeup_fd(descriptor: int, **_: bool) -> int:
@@ -67,7 +77,7 @@ def deliver(number: int) -> None:
         _handled += 1
         if _wakeup_descriptor in endpoints.descriptors:
             endpoints.lookup(_wakeup_descriptor).write(bytes([number]))
-        scheduler.main.interrupts.append(lambda: handler(int(number), None))
+        scheduler.main.interrupts.append(lambda: handler(int(number), _interrupted_frame()))
 
 
 def _raise(number: int) -> None:
@@ -93,6 +103,10 @@ def _pthread_kill(_ident: int, number: int) -> None:
         _raise(number)
 
 
+def _named(numbers: set[int]) -> set[int]:
+    return {each for each in signal.valid_signals() if each in numbers}
+
+
 def _pthread_sigmask(how: int, numbers: Iterable[int]) -> set[int]:
     previous, given = _masks.get(scheduler.current, set()), set(numbers) - {signal.SIGKILL, signal.SIGSTOP}
     masks = {signal.SIG_BLOCK: previous | given, signal.SIG_UNBLOCK: previous - given, signal.SIG_SETMASK: given}
@@ -102,7 +116,7 @@ def _pthread_sigmask(how: int, numbers: Iterable[int]) -> set[int]:
     for number in sorted(_pending - _masks.get(scheduler.main, set())):
         _pending.remove(number)
         _raise(number)
-    return set(previous)
+    return _named(previous)
 
 
 def _pause() -> None:
@@ -148,7 +162,7 @@ def start() -> None:
         raise_signal=_raise,
         pthread_kill=_pthread_kill,
         pthread_sigmask=_pthread_sigmask,
-        sigpending=lambda: set(_pending),
+        sigpending=lambda: _named(_pending),
         siginterrupt=lambda _number, _flag: None,
         pause=_pause,
         getitimer=_getitimer,

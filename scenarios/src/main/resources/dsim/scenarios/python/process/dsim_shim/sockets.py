@@ -6,6 +6,7 @@ import _socket
 import errno
 import operator
 import os
+import signal
 import sys
 import warnings
 from _socket import AF_INET, AF_INET6, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
@@ -39,10 +40,29 @@ _ANCILLARY_OPTIONS = [
 """With them, `recvmsg` returns more than the data. The numbers are those of Linux."""
 
 _PROTOCOLS = (0, _socket.IPPROTO_TCP, _socket.IPPROTO_UDP, getattr(_socket, "IPPROTO_MPTCP", 0))
+_DEFAULT_OPTIONS = {
+    (level, getattr(_socket, name, None)): value
+    for level, name, value in (
+        (SOL_SOCKET, "SO_RCVBUF", 212992),
+        (SOL_SOCKET, "SO_SNDBUF", 212992),
+        (SOL_SOCKET, "SO_RCVLOWAT", 1),
+        (_socket.IPPROTO_IP, "IP_TTL", 64),
+        (_socket.IPPROTO_IP, "IP_MULTICAST_TTL", 1),
+        (_socket.IPPROTO_IP, "IP_MULTICAST_LOOP", 1),
+        (_socket.IPPROTO_TCP, "TCP_KEEPIDLE", 7200),
+        (_socket.IPPROTO_TCP, "TCP_KEEPINTVL", 75),
+        (_socket.IPPROTO_TCP, "TCP_KEEPCNT", 9),
+    )
+}
+"""The options that are not 0 in a new socket of Linux."""
+
+_UNSUPPORTED_FLAGS = _socket.MSG_OOB | _socket.MSG_TRUNC
+
 _DETECTED = -1
 """In the place of a family: that of the descriptor."""
 
 _NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
+_NO_SIGNAL = getattr(_socket, "MSG_NOSIGNAL", 0)
 _KIND_FLAGS = _NONBLOCK | getattr(_socket, "SOCK_CLOEXEC", 0)
 
 
@@ -259,11 +279,22 @@ class Socket:
         scheduler.charge(SEND_WORK)
         endpoint = self.__after_handshake()
         if endpoint.kind == SOCK_STREAM:
-            self.__blocking(lambda: not endpoint.is_connecting, lambda: endpoint.write(data), flags)
+            self.__send_stream(data, flags)
         else:
             self.__send_datagram(data, endpoint.remote if address is None else self.__destination(address, "sendto"))
         scheduler.after_system_call()
         return len(data)
+
+    def __send_stream(self, data: bytes, flags: int) -> None:
+        if flags & _socket.MSG_OOB:
+            reports.unsupported("send with MSG_OOB")
+        endpoint = self._dsim_endpoint
+        try:
+            self.__blocking(lambda: not endpoint.is_connecting, lambda: endpoint.write(data), flags)
+        except BrokenPipeError:
+            if not flags & _NO_SIGNAL and signal.getsignal(signal.SIGPIPE) != signal.SIG_IGN:
+                signal.raise_signal(signal.SIGPIPE)
+            raise
 
     def __send_datagram(self, data: bytes, remote: names.Address | None) -> None:
         endpoint = self._dsim_endpoint
@@ -307,6 +338,8 @@ class Socket:
         endpoint = self.__open()
         if operator.index(size) < 0:
             raise ValueError("negative buffersize in recv")
+        if flags & _UNSUPPORTED_FLAGS:
+            reports.unsupported("recv with MSG_OOB or MSG_TRUNC")
         if endpoint.is_listening:
             raise error(errno.ENOTCONN)
         needed = size if flags & MSG_WAITALL and self._dsim_timeout is None else 0
@@ -374,11 +407,12 @@ class Socket:
         endpoint = self.__open()
         if (level, option) == (SOL_SOCKET, _socket.SO_ERROR):
             return self.__after_handshake().take_error()
-        defaults = {
+        if (level, option) == (_socket.IPPROTO_TCP, getattr(_socket, "TCP_INFO", None)):
+            reports.unsupported("getsockopt with TCP_INFO")
+        defaults = _DEFAULT_OPTIONS | {
             (SOL_SOCKET, _socket.SO_TYPE): endpoint.kind,
             (SOL_SOCKET, _socket.SO_ACCEPTCONN): int(endpoint.is_listening),
-            (SOL_SOCKET, _socket.SO_RCVBUF): 212992,
-            (SOL_SOCKET, _socket.SO_SNDBUF): 212992,
+            (SOL_SOCKET, getattr(_socket, "SO_DOMAIN", None)): endpoint.family,
         }
         value = endpoint.options.get((level, option), defaults.get((level, option), 0))
         return value.to_bytes(size, sys.byteorder) if size and isinstance(value, int) else value

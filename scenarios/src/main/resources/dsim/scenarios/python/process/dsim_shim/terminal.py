@@ -6,6 +6,8 @@ import errno
 import io
 import os
 import sys
+from os import read as real_read
+from os import write as real_write
 from typing import Any
 
 from . import channel, reports, scheduler
@@ -43,8 +45,17 @@ class Lines:
 keyboard = Keyboard()
 screen = Lines("")
 
+descriptors: dict[int, Keyboard | Lines] = {0: keyboard, 1: screen, 2: screen}
+"""Those that lead to the terminal, and those that `os.dup2` has led from the screen to a file."""
 
-def read(size: int) -> bytes:
+
+def is_keyboard(descriptor: int) -> bool:
+    return descriptors.get(descriptor) is keyboard
+
+
+def read(descriptor: int, size: int) -> bytes:
+    if not is_keyboard(descriptor):
+        return real_read(descriptor, size)
     screen.end_line()  # the prompt
     typed = keyboard.typed
     if not scheduler.wait(lambda: typed, 0 if keyboard.is_nonblocking else None):
@@ -54,8 +65,14 @@ def read(size: int) -> bytes:
     return line
 
 
-def write(data: bytes) -> int:
-    screen.write(data.decode("utf-8", "replace"))
+def write(descriptor: int, data: Any) -> int:
+    lines = descriptors.get(descriptor)
+    if not isinstance(lines, Lines):
+        return real_write(descriptor, data)
+    data = bytes(data)
+    if lines is not screen:
+        real_write(descriptor, data)
+    lines.write(data.decode("utf-8", "replace"))
     if data.endswith(b"\n"):
         scheduler.after_system_call()
     return len(data)
@@ -66,20 +83,21 @@ class Device(io.RawIOBase):
 
     def __init__(self, descriptor: int) -> None:
         self._descriptor = descriptor
-        self.name = ("<stdin>", "<stdout>", "<stderr>")[descriptor]
+        self._reads = descriptor == 0 or is_keyboard(descriptor)
+        self.name = ("<stdin>", "<stdout>", "<stderr>")[descriptor] if descriptor <= 2 else descriptor
 
     def fileno(self) -> int:
         return self._descriptor
 
     def readable(self) -> bool:
-        return self._descriptor == 0
+        return self._reads
 
     def writable(self) -> bool:
-        return self._descriptor != 0
+        return not self._reads
 
     def readinto(self, buffer: Any) -> int | None:
         try:
-            data = read(len(buffer))
+            data = read(self._descriptor, len(buffer))
         except BlockingIOError:
             return None
         buffer[: len(data)] = data
@@ -89,7 +107,7 @@ class Device(io.RawIOBase):
         return self.read(size if size >= 0 else io.DEFAULT_BUFFER_SIZE) or b""
 
     def write(self, data: Any) -> int:
-        return write(bytes(data))
+        return write(self._descriptor, data)
 
 
 def text_stream(descriptor: int) -> io.TextIOWrapper[Any]:

@@ -31,6 +31,9 @@ _writers: list[Writer] = []
 _changed: list[str] = []
 """The real paths that the latest operation may have changed."""
 
+databases: set[str] = set()
+"""The real paths of files that SQLite may change at any time."""
+
 
 def _is_real(status: os.stat_result) -> bool:
     return _SERVER_STARTED_NANOS - _TOLERANCE_NANOS < status.st_mtime_ns < real_time_ns() + _TOLERANCE_NANOS
@@ -54,6 +57,7 @@ def settle() -> None:
         if not _stamp(writer.descriptor, nanos, writer.file):
             _stamp(writer.real, nanos, writer.file)
             _writers.remove(writer)
+    _changed.extend(databases)
     while _changed:
         _stamp(_changed.pop(), clock.peek_ns())
 
