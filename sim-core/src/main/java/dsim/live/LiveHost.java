@@ -159,7 +159,8 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     }
 
     /**
-     * Runs the nodes until the time limit, {@link #stop}, or the failure of all nodes. Then closes all connections.
+     * Runs the nodes until the time limit, {@link #stop}, or the failure of all nodes. Then closes all connections. An
+     * interrupt of the thread acts as {@link #stop}. Nodes without a delay start however short the limit is.
      *
      * @param timeLimit empty: no limit
      * @throws IllegalStateException after a failure outside the actors, such as a sink that throws
@@ -168,19 +169,20 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     public LiveSummary run(Optional<Duration> timeLimit) {
         sockets.begin();
         startDelays.forEach((node, delay) -> sockets.start(node, delay.toNanos()));
+        boolean isInterrupted = false;
         try {
-            if (timeLimit.isPresent()) {
-                boolean isEnded = ended.await(timeLimit.get().toNanos(), TimeUnit.NANOSECONDS);
-                reason = isEnded ? reason : Reason.TIME_OVER;
-            } else {
-                ended.await();
-            }
+            sockets.awaitStarts();
+            ended.await(
+                    timeLimit.map(Duration::toNanos).orElse(Long.MAX_VALUE) - sockets.nanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-            reason = Reason.STOPPED;
-            Thread.currentThread().interrupt();
+            isInterrupted = true;
         }
+        end(isInterrupted ? Reason.STOPPED : Reason.TIME_OVER);
         Duration duration = Duration.ofNanos(sockets.nanos());
         close();
+        if (isInterrupted) {
+            Thread.currentThread().interrupt(); // only now, since closing waits for the last step
+        }
         Throwable thrown = broken;
         if (thrown instanceof UncheckedIOException failure) {
             throw failure;

@@ -203,6 +203,11 @@ final class Sockets implements IoDriver {
         loop.schedule(() -> admit(node), afterNanos, TimeUnit.NANOSECONDS);
     }
 
+    /** Waits until the nodes without a delay have started. */
+    void awaitStarts() throws InterruptedException {
+        loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).await();
+    }
+
     private void admit(LiveNode node) {
         step(node, node::start);
         Channel channel = listening.get(node);
@@ -376,7 +381,7 @@ final class Sockets implements IoDriver {
                     })
                     .await(GRACE_MILLIS);
             long end = nanos() + TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS);
-            while (nanos() < end && !loop.submit(this::isAllSent).get()) {
+            while (!loop.submit(this::isAllSent).get() && nanos() < end) {
                 Thread.sleep(1);
             }
         } catch (InterruptedException e) {
