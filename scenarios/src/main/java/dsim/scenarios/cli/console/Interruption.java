@@ -17,8 +17,8 @@ public final class Interruption implements TraceSink, AutoCloseable {
 
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Kind.START, Kind.DELIVER, Kind.TIMER);
 
-    /** The maximum time between Ctrl-C and the end of the process. */
-    private static final long GRACE_SECONDS = 10;
+    /** The maximum time between Ctrl-C and the end of the process. A busy machine may need many seconds for the report. */
+    private static final long GRACE_SECONDS = 30;
 
     private final Console console;
     private final CountDownLatch printed = new CountDownLatch(1);
