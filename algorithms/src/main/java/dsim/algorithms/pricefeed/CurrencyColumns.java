@@ -43,7 +43,7 @@ final class CurrencyColumns {
         this.bases = bases;
         home = home();
         time = Stream.concat(
-                        table.columnsOf(CalendarTime::matches).stream(),
+                        QuoteCells.dateColumns(table).stream(),
                         table.columnsNamed(QuoteCells.TIME + "|date|day").stream())
                 .findFirst()
                 .orElse(bases.isEmpty() && !prices.contains(0) && table.sample().size() > 1 ? 0 : -1);

@@ -24,7 +24,7 @@ final class QuoteCells {
     /** The names of a column of times. */
     static final String TIME =
             "(time|timestamp|t|at|elapsed|zeit|epoch|unixtime)(in)?([mnu\u00b5]?s|sec|seconds|millis|milliseconds|micros|microseconds|min|h)?"
-                    + "|ms|seconds|millis|milliseconds|micros|microseconds";
+                + "|ms|seconds|millis|milliseconds|micros|microseconds";
 
     /** ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it. */
     static final Currency HOME = Currency.of("XXX");
@@ -47,6 +47,7 @@ final class QuoteCells {
     private final List<Integer> dates;
 
     private final List<Integer> hours;
+    private final List<Integer> numericDates;
     private final List<Quote> quotes = new ArrayList<>();
     private boolean hasDates;
 
@@ -58,11 +59,18 @@ final class QuoteCells {
      */
     QuoteCells(TextTable table, int time, List<Integer> prices) {
         this.table = table;
-        dates = table.columnsOf(CalendarTime::matches);
+        dates = dateColumns(table);
+        numericDates = NumericDates.columns(table);
         hours = table.columnsOf(cell -> cell.matches("[0-9]{1,2}:[0-9]{2}.*"));
         mark = table.decimalMark(
                 ImmutableList.<Integer>builder().add(time).addAll(prices).build());
         timeUnit = TimeUnits.ofColumn(table.name(time));
+    }
+
+    /** The columns of dates, in any notation. */
+    static List<Integer> dateColumns(TextTable table) {
+        List<Integer> written = table.columnsOf(CalendarTime::matches);
+        return written.isEmpty() ? NumericDates.columns(table) : written;
     }
 
     static boolean isCode(String cell) {
@@ -148,12 +156,18 @@ final class QuoteCells {
         hasDates = true;
         String date = row.cell(column);
         String time = hours.isEmpty() || date.contains(":") ? date : date + " " + row.cell(hours.get(0));
-        return CalendarTime.micros(time)
+        return (numericDates.contains(column) ? numericMicros(row, date) : CalendarTime.micros(time))
                 .filter(Quote::isTime)
                 .orElseThrow(() -> table.mistake(
                         row,
                         column,
                         "expected a time from 1970 to 2261 such as 2031-03-04 09:00:00, found " + Cells.shown(time)));
+    }
+
+    private Optional<Long> numericMicros(TableRow row, String date) {
+        boolean hasHour = !hours.isEmpty() && date.matches("[0-9]+");
+        return CalendarTime.micros("1970-01-01 " + (hasHour ? row.cell(hours.get(0)) : "00:00"))
+                .flatMap(hour -> NumericDates.micros(date).map(day -> day + hour));
     }
 
     /**

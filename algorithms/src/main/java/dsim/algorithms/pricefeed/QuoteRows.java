@@ -140,9 +140,12 @@ final class QuoteRows {
     /** Finds time and price beside the currencies. */
     private static Columns beside(TextTable table, int base, int quote) {
         String units = PriceColumns.UNITS + (quote < 0 ? "|" + PriceColumns.AMOUNT : "");
-        List<Integer> numbers = without(table, table.columnsOf(Cells::isNumber), TIME + "|" + units + "|" + INDEX);
+        List<Integer> dates = QuoteCells.dateColumns(table);
+        List<Integer> numbers =
+                without(table, table.columnsOf(Cells::isNumber), TIME + "|" + units + "|" + INDEX).stream()
+                        .filter(column -> !dates.contains(column))
+                        .toList();
         PriceColumns price = PriceColumns.named(table, units, () -> column(table, PRICE, "price", numbers));
-        List<Integer> dates = table.columnsOf(CalendarTime::matches);
         if (!table.columnsNamed(TIME).isEmpty() || !dates.isEmpty()) {
             return new Columns(column(table, TIME, "time", dates), base, quote, price);
         }

@@ -18,6 +18,15 @@ class QuoteTableTest {
                 "time,pair,price~2031-03-04T01:00:00.5+01:00,EUR/USD,1.1 | 1930348800.5,EUR,USD,1.1",
                 "date,time,pair,price~04.03.2031,00:01,EUR/USD,1.1 | 1930348860,EUR,USD,1.1",
                 "timestamp,symbol,price~1930348800250,EURUSD,1.1 | 1930348800.25,EUR,USD,1.1",
+                "date,base,quote,price~45292,EUR,USD,1.1 | 1704067200,EUR,USD,1.1",
+                "Date;Pair;Value~45292,5;EUR/USD;1,1~45292,25;EUR/USD;1,2 |"
+                        + " 1704088800,EUR,USD,1.2~1704110400,EUR,USD,1.1",
+                "date,a,b,c~45292.0000115741,EUR,USD,1.1 | 1704067201,EUR,USD,1.1",
+                "date,time,pair,price~45292,00:01,EUR/USD,1.1 | 1704067260,EUR,USD,1.1",
+                "Date,EURUSD,GBPUSD~45292,1.1,1.2 | 1704067200,EUR,USD,1.1~1704067200,GBP,USD,1.2",
+                "date,pair,price~20240101,EUR/USD,1.1 | 1704067200,EUR,USD,1.1",
+                "date,a,b,c~1704067200,EUR,USD,1.1 | 1704067200,EUR,USD,1.1",
+                "time,pair,price~45292.5,EUR/USD,1.1 | 45292.5,EUR,USD,1.1",
                 "base,quote,units,rate~JPY,SEK,100,7.5 | JPY,SEK,0.075",
                 "SYMBOL,BID,ASK~EURUSD,1.2,1.25 | EUR,USD,1.2~USD,EUR,0.8",
                 ",USD,EUR~USD,1,0.9~EUR,1.1,1 | USD,EUR,0.9~EUR,USD,1.1",
@@ -41,6 +50,9 @@ class QuoteTableTest {
                 "base,quote,amount,rate~EUR,SEK,1,11~JPY,SEK,100,7.5 | units",
                 "base,quote,units,rate~EUR,SEK,250,11 | volume",
                 "time,pair,price~03/04/2031,EURUSD,1.1 | 2031-03-04",
+                "date,pair,price~2024,EURUSD,1.1 | 2031-03-04",
+                "date,pair,price~12000,EURUSD,1.1 | from 1970",
+                "date,pair,price~45292,EURUSD,1.1~7,EURUSD,1.2 | 2031-03-04",
             })
     void refusesWhatMayChangeAPrice(String table, String remedy) {
         String message = assertThrows(
