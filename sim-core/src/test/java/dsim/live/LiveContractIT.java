@@ -2,11 +2,11 @@ package dsim.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.Comparators;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
-import dsim.codec.Deadlines;
 import dsim.codec.Transport;
 import dsim.testkit.HostContract;
 import dsim.trace.TraceEvent;
@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
@@ -53,7 +52,7 @@ class LiveContractIT extends HostContract {
         @Override
         public Address join(String name, Transport<Word> transport) {
             try {
-                Address address = host.listen(name, Address.of("127.0.0.1", 0), transport, Deadlines.DEFAULT);
+                Address address = host.listen(name, Address.of("127.0.0.1", 0), transport, Patience.DEADLINES);
                 names.put(address, name);
                 transports.put(name, transport);
                 return address;
@@ -81,9 +80,9 @@ class LiveContractIT extends HostContract {
             ActorFactory<Word, Wait> role = Objects.requireNonNull(roles.get(name));
             roles.put(name, context -> new Mortal(role.create(context)) {
                 @Override
-                public void onStart() {
-                    super.onStart();
-                    context.setTimer(new Wait("crash"), at);
+                public void onMessage(Address from, Word message) {
+                    super.onMessage(from, message);
+                    context.setTimer(new Wait("crash"), Comparators.max(Duration.ZERO, at.minus(context.uptime())));
                 }
             });
         }
@@ -98,7 +97,7 @@ class LiveContractIT extends HostContract {
                 }
             });
             roles.forEach((name, role) -> host.assign(name, role, Duration.ZERO));
-            host.run(Optional.of(Duration.ofSeconds(10)));
+            host.run(Patience.RUN);
             replay();
         }
 

@@ -15,7 +15,6 @@ import dsim.actor.Observation;
 import dsim.actor.Storage;
 import dsim.codec.ByteSink;
 import dsim.codec.Codec;
-import dsim.codec.Deadlines;
 import dsim.codec.Decoded;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.Transport;
@@ -136,14 +135,14 @@ class LiveStorageIT {
         Blob data = Blob.of(ByteString.of(SECRET, SECRET, SECRET, SECRET, SECRET, SECRET));
         try (LiveHost host = host(1)) {
             BlobTransport transport = new BlobTransport();
-            Address to = host.listen("b", LOOPBACK, transport, Deadlines.DEFAULT);
-            Address from = host.connectOnly("a", transport, Deadlines.DEFAULT);
+            Address to = host.listen("b", LOOPBACK, transport, Patience.DEADLINES);
+            Address from = host.connectOnly("a", transport, Patience.DEADLINES);
             host.assign("a", sender(to), Duration.ZERO);
             host.assign("b", receiver(), Duration.ZERO);
             host.store("a", request -> Optional.of(new Data(data)));
             host.store("b", Optional::of);
 
-            host.run(Optional.of(Duration.ofSeconds(20)));
+            host.run(Patience.RUN);
 
             assertEquals(List.of(new Done(data)), done);
             assertFalse(steps.toString().contains(data.bytes().orElseThrow().toHex()), steps::toString);
@@ -160,7 +159,7 @@ class LiveStorageIT {
     void replaysMalformedAndIncompleteMessages() throws EndpointException, IOException {
         try (LiveHost host = host(2)) {
             BlobTransport transport = new BlobTransport();
-            Address address = host.listen("b", LOOPBACK, transport, Deadlines.DEFAULT);
+            Address address = host.listen("b", LOOPBACK, transport, Patience.DEADLINES);
             host.assign("b", receiver(), Duration.ZERO);
             host.store("b", Optional::of);
             try (Socket malformed = new Socket("127.0.0.1", address.port())) {
@@ -169,7 +168,7 @@ class LiveStorageIT {
                     incomplete.getOutputStream().write(new byte[] {7, 1});
                     incomplete.shutdownOutput();
 
-                    host.run(Optional.of(Duration.ofSeconds(20)));
+                    host.run(Patience.RUN);
                 }
             }
 
@@ -185,7 +184,7 @@ class LiveStorageIT {
     @Test
     void stopsTheRunIfAStorageFails() throws EndpointException {
         try (LiveHost host = host(1)) {
-            host.connectOnly("a", new BlobTransport(), Deadlines.DEFAULT);
+            host.connectOnly("a", new BlobTransport(), Patience.DEADLINES);
             host.assign("a", sender(LOOPBACK), Duration.ZERO);
             host.store("a", request -> {
                 throw new UncheckedIOException(new IOException("no space left on device"));
@@ -193,7 +192,7 @@ class LiveStorageIT {
 
             Optional<Exception> thrown = Optional.empty();
             try {
-                host.run(Optional.of(Duration.ofSeconds(20)));
+                host.run(Patience.RUN);
             } catch (UncheckedIOException e) {
                 thrown = Optional.of(e);
             }

@@ -44,10 +44,10 @@ import org.junit.jupiter.api.Test;
 class OddPeersIT {
 
     private static final Deadlines READ_100_MS = new Deadlines(
-            Deadlines.DEFAULT.connect(),
+            Patience.DEADLINES.connect(),
             Optional.of(Duration.ofMillis(100)),
-            Deadlines.DEFAULT.idle(),
-            Deadlines.DEFAULT.linger());
+            Patience.DEADLINES.idle(),
+            Patience.DEADLINES.linger());
 
     private static final Address ANY_PORT = Address.of("127.0.0.1", 0);
 
@@ -162,7 +162,7 @@ class OddPeersIT {
     }
 
     private void run() {
-        running = Optional.of(CompletableFuture.supplyAsync(() -> host.run(Optional.of(Duration.ofSeconds(30)))));
+        running = Optional.of(CompletableFuture.supplyAsync(() -> host.run(Patience.RUN)));
     }
 
     private LiveSummary ended() {
@@ -204,7 +204,7 @@ class OddPeersIT {
 
     @Test
     void splitAMessageIntoSegments() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             for (char c : "hello\n".toCharArray()) {
                 say(socket, String.valueOf(c));
             }
@@ -215,7 +215,7 @@ class OddPeersIT {
 
     @Test
     void sendManyMessagesInOneSegment() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "a\nb\nc\nd");
 
             assertEquals(List.of("A", "B", "C"), List.of(line(socket), line(socket), line(socket)));
@@ -224,7 +224,7 @@ class OddPeersIT {
 
     @Test
     void closeTheirOutputAndReceiveTheAnswer() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "late\n");
             socket.shutdownOutput();
 
@@ -236,7 +236,7 @@ class OddPeersIT {
 
     @Test
     void endAMessageByClosingTheirOutput() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "one\ntwo");
             socket.shutdownOutput();
 
@@ -246,7 +246,7 @@ class OddPeersIT {
 
     @Test
     void receiveTheAnswerSentBeforeClosing() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "bye\n" + "x".repeat(900_000));
 
             assertEquals("BYE", line(socket));
@@ -258,7 +258,7 @@ class OddPeersIT {
 
     @Test
     void areDisconnectedAfterMalformedData() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "one\n!two\nthree\n");
 
             assertEquals("ONE", line(socket));
@@ -269,7 +269,7 @@ class OddPeersIT {
 
     @Test
     void areDisconnectedAfterAnEndlessMessage() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "x".repeat(1001));
 
             assertThrows(SocketException.class, socket.getInputStream()::read);
@@ -279,7 +279,7 @@ class OddPeersIT {
 
     @Test
     void areDisconnectedIfTheyReadNothing() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "flood\n");
 
             assertEquals(List.of("flood", "TIMED_OUT"), List.of(next(), next()));
@@ -288,7 +288,7 @@ class OddPeersIT {
 
     @Test
     void areReportedWhenTheyReset() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "one\n");
             assertEquals("ONE", line(socket));
             socket.setSoLinger(true, 0);
@@ -299,16 +299,42 @@ class OddPeersIT {
 
     @Test
     void areDisconnectedAfterALongSilence() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT.withIdle(Duration.ofMillis(100)))) {
-            say(socket, "one\n");
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            call(of(server), Patience.DEADLINES.withIdle(Duration.ofMillis(100)));
 
-            assertEquals(List.of("one", "TIMED_OUT"), List.of(next(), next()));
+            try (Socket accepted = server.accept()) {
+                assertEquals("hello", line(accepted));
+                assertEquals("TIMED_OUT", next());
+            }
         }
     }
 
     @Test
+    void areDisconnectedIfTheyCallAndSayNothing() throws Exception {
+        try (Socket socket = callEcho(Patience.DEADLINES.withIdle(Duration.ofMillis(100)))) {
+            assertThrows(SocketException.class, socket.getInputStream()::read);
+        }
+    }
+
+    @Test
+    void findNodesStartedHoweverShortTheRun() throws Exception {
+        server(
+                context -> {
+                    reported.add("started");
+                    return new Echo(context);
+                },
+                LineWire.STREAM,
+                Patience.DEADLINES);
+
+        LiveSummary end = host.run(Optional.of(Duration.ofNanos(1)));
+
+        assertEquals(LiveSummary.Reason.TIME_OVER, end.reason());
+        assertEquals(List.of("started"), List.copyOf(reported));
+    }
+
+    @Test
     void areDisconnectedIfTheyDoNotClose() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT.withLinger(Duration.ofMillis(100)))) {
+        try (Socket socket = callEcho(Patience.DEADLINES.withLinger(Duration.ofMillis(100)))) {
             say(socket, "one\n");
             socket.shutdownOutput();
 
@@ -370,7 +396,7 @@ class OddPeersIT {
                 }
             }
 
-            call(of(server), Deadlines.DEFAULT.withConnect(Duration.ofMillis(200)));
+            call(of(server), Patience.DEADLINES.withConnect(Duration.ofMillis(200)));
 
             assertEquals("TIMED_OUT", next());
         } finally {
@@ -383,7 +409,7 @@ class OddPeersIT {
     @Test
     void answerInSegmentsAndCloseWithoutATerminator() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            call(of(server), Deadlines.DEFAULT);
+            call(of(server), Patience.DEADLINES);
 
             try (Socket accepted = server.accept()) {
                 assertEquals("hello", line(accepted));
@@ -398,7 +424,7 @@ class OddPeersIT {
     @Test
     void haveHostNames() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("localhost"))) {
-            call(Address.of("localhost", server.getLocalPort()), Deadlines.DEFAULT);
+            call(Address.of("localhost", server.getLocalPort()), Patience.DEADLINES);
 
             try (Socket accepted = server.accept()) {
                 assertEquals("hello", line(accepted));
@@ -410,7 +436,7 @@ class OddPeersIT {
 
     @Test
     void usePlainDatagramSockets() throws Exception {
-        Address address = server(Echo::new, new LineWire(Transport.Kind.DATAGRAM, 1000), Deadlines.DEFAULT);
+        Address address = server(Echo::new, new LineWire(Transport.Kind.DATAGRAM, 1000), Patience.DEADLINES);
         run();
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             socket.setSoTimeout(120_000);
@@ -430,7 +456,7 @@ class OddPeersIT {
 
     @Test
     void areDisconnectedWhenTheActorThrows() throws Exception {
-        try (Socket socket = callEcho(Deadlines.DEFAULT)) {
+        try (Socket socket = callEcho(Patience.DEADLINES)) {
             say(socket, "throw\n");
 
             assertThrows(SocketException.class, socket.getInputStream()::read);
@@ -447,7 +473,7 @@ class OddPeersIT {
     @Test
     void reachANodeThatListensOnAllInterfaces() throws Exception {
         Transport<Line> transport = RecordTransport.stream(Line.class);
-        Address everywhere = host.listen("everywhere", Address.of("0.0.0.0", 0), transport, Deadlines.DEFAULT);
+        Address everywhere = host.listen("everywhere", Address.of("0.0.0.0", 0), transport, Patience.DEADLINES);
         Address server = server(
                 context -> new Actor<Line, String>() {
 
@@ -457,7 +483,7 @@ class OddPeersIT {
                     }
                 },
                 transport,
-                Deadlines.DEFAULT);
+                Patience.DEADLINES);
         host.assign("everywhere", caller(server), Duration.ZERO);
         run();
 
@@ -471,7 +497,7 @@ class OddPeersIT {
             Address taken = of(server);
 
             EndpointException refused = assertThrows(
-                    EndpointException.class, () -> host.listen("late", taken, LineWire.STREAM, Deadlines.DEFAULT));
+                    EndpointException.class, () -> host.listen("late", taken, LineWire.STREAM, Patience.DEADLINES));
 
             assertEquals("cannot listen at " + taken + ": the port is already in use", refused.getMessage());
         }
@@ -481,12 +507,12 @@ class OddPeersIT {
     void requireAnAvailableAddress() {
         assertTrue(assertThrows(
                         EndpointException.class,
-                        () -> host.listen("x", Address.of("192.0.2.1", 0), LineWire.STREAM, Deadlines.DEFAULT))
+                        () -> host.listen("x", Address.of("192.0.2.1", 0), LineWire.STREAM, Patience.DEADLINES))
                 .getMessage()
                 .endsWith("the address does not belong to this machine"));
         assertTrue(assertThrows(
                         EndpointException.class,
-                        () -> host.listen("y", Address.of("no..host", 0), LineWire.STREAM, Deadlines.DEFAULT))
+                        () -> host.listen("y", Address.of("no..host", 0), LineWire.STREAM, Patience.DEADLINES))
                 .getMessage()
                 .endsWith("unknown host 'no..host'"));
     }

@@ -73,10 +73,10 @@ public abstract class HostContract {
         /** Sets the actor of a node. */
         void play(String name, ActorFactory<Word, Wait> role);
 
-        /** Crashes a node at a time after the beginning. */
+        /** Crashes a node at a time by which it has received a message. A slow host waits for that message. */
         void crash(String name, Duration at);
 
-        /** Runs until {@link Told.Enough} is emitted, or for ten seconds. */
+        /** Runs until {@link Told.Enough} is emitted, or for a time that no test needs. */
         void run(BiConsumer<String, TraceEvent> reported);
     }
 
@@ -545,23 +545,40 @@ public abstract class HostContract {
 
     @Test
     void opensANewStreamAfterADisconnect() {
-        stage.join("a", STREAM);
+        Address a = stage.join("a", STREAM);
         Address b = stage.join("b", STREAM);
+        Address relay = stage.join("relay", STREAM);
         stage.play("a", context -> new Script(context) {
-
             @Override
             public void onStart() {
                 context.send(b, ROUND);
                 context.close(b);
-                after(50, "again");
             }
 
             @Override
-            public void onTimer(Wait timer) {
+            public void onMessage(Address from, Word message) {
                 context.send(b, new Word.Number(2));
             }
         });
-        stage.play("b", hearing(3));
+        stage.play("b", context -> new Script(context) {
+            @Override
+            public void onDisconnect(Address peer, DisconnectReason why) {
+                context.send(relay, ROUND); // a message to a would open the new stream from this side
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                if (!message.equals(ROUND)) {
+                    enough();
+                }
+            }
+        });
+        stage.play("relay", context -> new Script(context) {
+            @Override
+            public void onMessage(Address from, Word message) {
+                context.send(a, message);
+            }
+        });
 
         run();
 
@@ -655,26 +672,29 @@ public abstract class HostContract {
     void supportsSimultaneousOpening() {
         Address a = stage.join("a", STREAM);
         Address b = stage.join("b", STREAM);
+        Address judge = stage.join("judge", STREAM);
         ActorFactory<Word, Wait> polite = context -> new Script(context) {
 
             @Override
             public void onStart() {
                 context.send(context.self().equals(a) ? b : a, ROUND);
-                after(300, "end");
             }
 
             @Override
             public void onMessage(Address from, Word message) {
                 if (message.equals(ROUND)) {
                     context.send(from, new Word.Number(2));
+                } else {
+                    after(50, "end");
                 }
             }
 
             @Override
             public void onTimer(Wait timer) {
-                enough();
+                context.send(judge, ROUND);
             }
         };
+        stage.play("judge", hearing(2));
         stage.play("a", polite);
         stage.play("b", polite);
 
@@ -690,17 +710,30 @@ public abstract class HostContract {
         Address b = stage.join("b", FOREIGN);
         for (int i = 0; i < many; i++) {
             stage.join("c" + i, FOREIGN);
-            stage.play("c" + i, saying(b, i % 200));
+            Word number = new Word.Number(i % 200);
+            stage.play("c" + i, context -> new Script(context) {
+                @Override
+                public void onStart() {
+                    context.send(b, number);
+                }
+
+                @Override
+                public void onMessage(Address from, Word message) {
+                    context.send(from, message); // confirms the answer
+                }
+            });
         }
         stage.play("b", context -> new Script(context) {
             private final List<Address> callers = new ArrayList<>();
 
             @Override
             public void onMessage(Address from, Word message) {
+                if (!callers.contains(from)) {
+                    context.send(from, message);
+                }
                 callers.add(from);
-                context.send(from, message);
-                if (callers.size() == many) {
-                    after(100, "end");
+                if (callers.size() == 2 * many) {
+                    after(20, "end");
                 }
             }
 

@@ -49,6 +49,7 @@ class BitcoinLiveIT {
     private static final BitcoinWire WIRE = new BitcoinWire(BitcoinNetwork.REGTEST);
     private static final Address ANY_PORT = Address.of("127.0.0.1", 0);
     private static final Duration LONG = Duration.ofMinutes(5);
+    private static final Deadlines DEADLINES = Deadlines.DEFAULT.withConnect(LONG);
 
     /** A client that waits so long for each answer. */
     private static ClientConfig client(BitcoinNetwork network, Duration wait, int height, Address... peers) {
@@ -66,7 +67,7 @@ class BitcoinLiveIT {
     }
 
     private static List<Observation> run(LiveHost host, List<Observation> facts, ClientConfig config) {
-        host.connectOnly("c", new BitcoinWire(config.network()), Deadlines.DEFAULT);
+        host.connectOnly("c", new BitcoinWire(config.network()), DEADLINES);
         host.assign("c", BitcoinClient.factory(config), Duration.ZERO);
         host.run(Optional.of(LONG));
         return facts;
@@ -86,7 +87,7 @@ class BitcoinLiveIT {
     }
 
     private static Address peer(LiveHost host, NodeProfile family, ServedBlocks chain, int height) throws Exception {
-        Address address = host.listen("p", ANY_PORT, new BitcoinWire(chain.network()), Deadlines.DEFAULT);
+        Address address = host.listen("p", ANY_PORT, new BitcoinWire(chain.network()), DEADLINES);
         host.assign(
                 "p", BitcoinPeer.factory(BitcoinWorld.node(family, chain, height), ImmutableList.of()), Duration.ZERO);
         return address;
@@ -103,7 +104,7 @@ class BitcoinLiveIT {
         try (LiveHost host = host(facts)) {
             Address peer = peer(host, family, ServedBlocks.MAIN, 4312);
 
-            run(host, facts, BitcoinWorld.fetch(BitcoinNetwork.MAIN, ImmutableList.of(peer), 2812));
+            run(host, facts, client(BitcoinNetwork.MAIN, LONG, 2812, peer));
         }
 
         Fetched fetched = of(Fetched.class, facts).get(0);

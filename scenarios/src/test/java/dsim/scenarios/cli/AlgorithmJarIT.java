@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,10 +68,14 @@ class AlgorithmJarIT {
         Process process = new ProcessBuilder(java, "-cp", classPath, program)
                 .redirectErrorStream(true)
                 .start();
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertEquals(0, process.waitFor(), out);
-        assertTrue(out.contains("Informed[text=it works]"), out);
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            assertTrue(out.lines().anyMatch(line -> line.contains("Informed[text=it works]")));
+            if (!program.endsWith("Live")) {
+                assertEquals(0, process.waitFor());
+            }
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     @Test
@@ -109,8 +114,14 @@ class AlgorithmJarIT {
                 () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "run", "my.yaml"),
                 () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "check", "my.yaml"),
                 () -> out(ExitCode.OK, "--algorithms", "broadcast.jar", "sweep", "my.yaml", "--seeds", "1..5"),
-                () -> assertTrue(out(ExitCode.OK, "live", "run", "my.yaml", "--algorithms=broadcast.jar")
-                        .contains("r3 is informed: it works")));
+                () -> {
+                    try (Running nodes = Shell.in(directory)
+                            .start("live", "run", "my.yaml", "--algorithms=broadcast.jar", "--for", Running.PATIENCE)) {
+                        nodes.prints("r2 is informed", "r3 is informed: it works")
+                                .stop()
+                                .assertSays(ExitCode.OK);
+                    }
+                });
     }
 
     @Test

@@ -7,17 +7,14 @@ import dsim.scenarios.cli.console.ExitCode;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -33,6 +30,8 @@ class ArbitrageCommandsIT {
                     + "000660bb14553455455552555344431cebe2369af13f00000000000000000000"
                     + "000660bb145534554348464555521913d4901b52ed3f00000000000000000000");
 
+    private static final String FOUND = "detector finds USD → CHF → EUR → USD, factor 1.008198927951 (+0.8199 %)";
+
     @TempDir
     private Path directory;
 
@@ -42,65 +41,66 @@ class ArbitrageCommandsIT {
         return socket;
     }
 
-    private static int freePort() throws Exception {
-        try (DatagramSocket socket = socket()) {
-            return socket.getLocalPort();
-        }
-    }
-
     private static byte[] received(DatagramSocket socket) throws Exception {
         DatagramPacket packet = new DatagramPacket(new byte[2000], 2000);
         socket.receive(packet);
         return Arrays.copyOf(packet.getData(), packet.getLength());
     }
 
-    /** What is quoted now, as a feed of the old layout would publish it. */
-    private static byte[] quotedNow() {
+    /** What is quoted at a time, as a feed of the old layout would publish it. */
+    private static byte[] quotedAt(Instant time) {
         byte[] datagram = CAPTURED.clone();
         for (int at = 0; at < datagram.length; at += 32) {
-            ByteBuffer.wrap(datagram).putLong(at, ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+            ByteBuffer.wrap(datagram).putLong(at, ChronoUnit.MICROS.between(Instant.EPOCH, time));
         }
         return datagram;
     }
 
+    private Running detector(DatagramSocket feed, String options) {
+        String line = "live arbitrage 127.0.0.1:" + feed.getLocalPort() + " --silence-after " + Running.PATIENCE;
+        return Shell.in(directory).start((line + options).split(" ", -1));
+    }
+
+    /** Waits for a subscription, and sends datagrams to the address that it names, from another port. */
+    private static void publish(DatagramSocket requests, byte[]... datagrams) throws Exception {
+        byte[] request = received(requests);
+        assertEquals(6, request.length);
+        InetAddress host = InetAddress.getByAddress(Arrays.copyOf(request, 4));
+        int port = ByteBuffer.wrap(request).getShort(4) & 0xffff;
+        try (DatagramSocket publisher = socket()) {
+            for (byte[] datagram : datagrams) {
+                publisher.send(new DatagramPacket(datagram, datagram.length, host, port));
+            }
+        }
+    }
+
+    /** By the feed's clock, quotes are new when they arrive, however long that takes. */
     @Test
     void findArbitrageInAnExternalFeedAndReplayIt() throws Exception {
-        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
-            Files.deleteIfExists(directory.resolve("flight"));
-            try (DatagramSocket requests = socket();
-                    DatagramSocket publisher = socket()) {
-                CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() -> Shell.in(directory)
-                        .run(
-                                "live",
-                                "arbitrage",
-                                "127.0.0.1:" + requests.getLocalPort(),
-                                "--for",
-                                time,
-                                "--record",
-                                "flight"));
+        try (DatagramSocket feed = socket();
+                Running detector = detector(feed, " --clock feed --record flight")) {
+            publish(feed, new byte[33], CAPTURED);
 
-                byte[] request = received(requests);
-                assertEquals(6, request.length);
-                InetAddress host = InetAddress.getByAddress(Arrays.copyOf(request, 4));
-                int port = ByteBuffer.wrap(request).getShort(4) & 0xffff;
-                publisher.send(new DatagramPacket(new byte[33], 33, host, port));
-                byte[] quotes = quotedNow();
-                publisher.send(new DatagramPacket(quotes, quotes.length, host, port));
+            Shell.Said said = detector.prints("reports the end").stop();
 
-                String out = said.get().out();
-                assertEquals(
-                        ExitCode.OK, said.get().exitCode(), out + said.get().err());
-                assertTrue(
-                        out.contains("detector finds USD → CHF → EUR → USD, factor 1.008198927951 (+0.8199 %)"), out);
-                assertTrue(out.contains("reports the end of USD → CHF → EUR → USD after 1."), out);
-                assertTrue(out.contains("malformed-datagrams 1"), out);
-                assertMultipliesOut(out);
-            }
+            said.assertSays(ExitCode.OK, FOUND, "malformed-datagrams 1");
+            Matcher end = Pattern.compile("reports the end of USD → CHF → EUR → USD after ([0-9.]+) s")
+                    .matcher(said.out());
+            assertTrue(end.find() && Double.parseDouble(end.group(1)) >= 1.5, said.out());
+            assertMultipliesOut(said.out());
+        }
 
-            Shell.Said replay = Shell.in(directory).run("replay", "flight");
-            assertEquals(ExitCode.OK, replay.exitCode(), replay.out() + replay.err());
-            assertTrue(replay.out().contains("found 1"), replay.out());
-        });
+        Shell.in(directory).run("replay", "flight").assertSays(ExitCode.OK, "found 1");
+    }
+
+    @Test
+    void acceptQuotesThatAreNewByTheClockOfThisMachine() throws Exception {
+        try (DatagramSocket feed = socket();
+                Running detector = detector(feed, " --max-age " + Running.PATIENCE)) {
+            publish(feed, quotedAt(Instant.now()));
+
+            detector.prints(FOUND).stop().assertSays(ExitCode.OK);
+        }
     }
 
     /** The product of the rates as they are printed is the factor as it is printed. */
@@ -118,69 +118,37 @@ class ArbitrageCommandsIT {
     @ParameterizedTest
     @ValueSource(strings = {"old", "new"})
     void serveExternalSubscribers(String layout) throws Exception {
-        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
-            Files.writeString(directory.resolve("quotes.csv"), "0,EUR,USD,1.5\n0,GBP,USD,1.25\n");
-            int port = freePort();
-            try (DatagramSocket subscriber = socket()) {
-                CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() -> Shell.in(directory)
-                        .run(
-                                "serve",
-                                "pricefeed",
-                                "--port",
-                                Integer.toString(port),
-                                "--script",
-                                "quotes.csv",
-                                "--layout",
-                                layout,
-                                "--for",
-                                time));
-                byte[] request = ByteBuffer.allocate(6)
-                        .putInt(0x7f000001)
-                        .putShort((short) subscriber.getLocalPort())
-                        .array();
-                byte[] quotes = askedUntilAnswered(subscriber, port, request);
+        Files.writeString(directory.resolve("quotes.csv"), "0,EUR,USD,1.5\n0,GBP,USD,1.25\n");
+        try (DatagramSocket subscriber = socket();
+                Running feed = Shell.in(directory)
+                        .start("serve", "pricefeed", "--port", "0", "--script", "quotes.csv", "--layout", layout)) {
+            byte[] request = ByteBuffer.allocate(6)
+                    .putInt(0x7f000001)
+                    .putShort((short) subscriber.getLocalPort())
+                    .array();
 
-                assertEquals(64, quotes.length);
-                int codesAt = layout.equals("old") ? 8 : 0;
-                assertEquals("EURUSD", new String(quotes, codesAt, 6, StandardCharsets.US_ASCII));
-                assertEquals(ExitCode.OK, said.get().exitCode(), said.get().err());
-                assertTrue(
-                        said.get().out().contains("has a new subscriber"),
-                        said.get().out());
-            }
-        });
-    }
+            subscriber.send(new DatagramPacket(new byte[3], 3, InetAddress.getLoopbackAddress(), feed.port()));
+            subscriber.send(new DatagramPacket(request, 6, InetAddress.getLoopbackAddress(), feed.port()));
+            byte[] quotes = received(subscriber);
 
-    private static byte[] askedUntilAnswered(DatagramSocket subscriber, int port, byte[] request) throws Exception {
-        subscriber.setSoTimeout(100);
-        for (int i = 0; i < 100; i++) {
-            subscriber.send(new DatagramPacket(new byte[3], 3, InetAddress.getLoopbackAddress(), port));
-            subscriber.send(new DatagramPacket(request, 6, InetAddress.getLoopbackAddress(), port));
-            try {
-                return received(subscriber);
-            } catch (SocketTimeoutException notYet) {
-                // the feed is not up yet
-            }
+            assertEquals(64, quotes.length);
+            int codesAt = layout.equals("old") ? 8 : 0;
+            assertEquals("EURUSD", new String(quotes, codesAt, 6, StandardCharsets.US_ASCII));
+            feed.stop().assertSays(ExitCode.OK, "has a new subscriber");
         }
-        throw new AssertionError("nothing was published");
     }
 
     @Test
     void warnIfEveryQuoteHasExpired() throws Exception {
-        try (DatagramSocket feed = socket()) {
-            CompletableFuture<Shell.Said> said = CompletableFuture.supplyAsync(() ->
-                    Shell.in(directory).run("live", "arbitrage", "127.0.0.1:" + feed.getLocalPort(), "--for", "3s"));
-            int port = ByteBuffer.wrap(received(feed)).getShort(4) & 0xffff;
-            byte[] late = CAPTURED.clone();
-            for (int at = 0; at < late.length; at += 32) {
-                ByteBuffer.wrap(late).putLong(at, 1_136_160_000_000_000L); // 2006
-            }
+        try (DatagramSocket feed = socket();
+                Running detector = detector(feed, "")) {
+            byte[] late = quotedAt(Instant.parse("2006-01-02T00:00:00Z"));
+            publish(feed, late, late, late, late);
 
-            for (int i = 0; i < 4; i++) {
-                feed.send(new DatagramPacket(late, late.length, InetAddress.getLoopbackAddress(), port));
-            }
+            Shell.Said said =
+                    detector.prints("detector receives only expired quotes").stop();
 
-            said.get().assertSays(ExitCode.UNREACHABLE, "detector receives only expired quotes", "use --clock feed");
+            said.assertSays(ExitCode.UNREACHABLE, "use --clock feed");
         }
     }
 

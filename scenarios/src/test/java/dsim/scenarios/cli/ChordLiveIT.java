@@ -84,11 +84,12 @@ class ChordLiveIT {
                         + IntStream.range(0, KEYS)
                                 .mapToObj(i -> "k" + i + ",name" + i + ",,1\n")
                                 .collect(Collectors.joining()));
-        try (LiveRun ring = open("n: {run: chord, count: 3, params: {transport: stream}}", Map.of())) {
+        try (LiveRun ring =
+                open("n: {run: chord, count: 3, params: {transport: stream, answer-within: 1min}}", Map.of())) {
             Thread others = new Thread(() -> ring.carryOut(Optional.empty()));
             others.start();
             String node = String.valueOf(ring.addresses().get("n1"));
-            Process victim = Program.process(directory, "live", "chord", "--join", node);
+            Process victim = Program.process(directory, "live", "chord", "--join", node, "--answer-within", "1min");
             try (BufferedReader out = victim.inputReader(StandardCharsets.UTF_8)) {
                 await(out, " has predecessor ");
                 assertEquals(
@@ -141,14 +142,14 @@ class ChordLiveIT {
     /** A Python node begins a ring, a node of this program joins it, and another Python node joins through that one. */
     @ParameterizedTest
     @MethodSource("orders")
-    @Timeout(300)
+    @Timeout(600)
     void formsARingWithTheCoursePrograms(List<Integer> ports) throws Exception {
         Path program = directory.resolve("chord_f24.py");
         Files.writeString(program, Resources.toString(getClass().getResource("chord_f24.py"), StandardCharsets.UTF_8));
         assumeTrue(hasPython());
         String list = ports.stream().map(String::valueOf).collect(Collectors.joining(","));
         String ours = String.valueOf(ports.get(1));
-        String config = "dialect: f24, ports: [" + list + "]";
+        String config = "dialect: f24, answer-within: 5min, ports: [" + list + "]";
 
         Process first = program(program, list, String.valueOf(ports.get(0)));
         Process last = first;

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithms.gossip.lab.LabMessage;
 import dsim.algorithms.gossip.lab.LabObservation.GossipReceived;
+import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.trace.TraceEvent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Seeds and peers of this program in one network with Python programs that behave as published ones do. */
 class GossipLabIT {
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int PATIENCE_SECONDS = 300;
     private static final int MESSAGES = 1000;
 
     @TempDir
@@ -112,22 +115,22 @@ class GossipLabIT {
         return Double.parseDouble(line.substring("gossip ".length(), line.indexOf(':')));
     }
 
-    /** Gossip crosses over in both directions, and a peer that is killed is reported by others, which go on. */
+    /** Gossip crosses over in both directions, and a peer that is killed is reported by others, which go on. Our peers allow many misses, so that they report no slow one. */
     @ParameterizedTest
     @CsvSource({"handout, joined", "ping, ping", "json, json", "framed-json, framed"})
     void joinsPeersOfOtherImplementations(String dialect, String family) throws Exception {
         ImmutableList<Program> seeds = ImmutableList.of(start("seed", family), start("seed", family));
         String others = seeds.stream().map(seed -> "'" + seed.address() + "'").collect(Collectors.joining(", "));
         String scenario = """
-                stop: {at: 60s}
-                nodes:
-                  seed: {run: gossip-lab-seed, params: {dialect: %s}}
-                  peer:
-                    run: gossip-lab-peer
-                    count: 2
-                    params: {seeds: [seed, %s], dialect: %s, attach: everybody, messages: %d, gossip-every: 200ms,
-                             answer-within: 700ms, liveness-every: 800ms, misses: 2}
-                """.formatted(dialect, others, dialect, MESSAGES);
+            stop: {at: 5min}
+            nodes:
+              seed: {run: gossip-lab-seed, params: {dialect: %s}}
+              peer:
+                run: gossip-lab-peer
+                count: 2
+                params: {seeds: [seed, %s], dialect: %s, attach: everybody, messages: %d, gossip-every: 200ms,
+                         answer-within: 700ms, liveness-every: 800ms, misses: 100}
+            """.formatted(dialect, others, dialect, MESSAGES);
         try (LiveRun run = LiveRun.open(
                 LivePlan.of(new ScenarioReader(AlgorithmRegistry.ofClassPath())
                         .live(ImmutableMap.of())
@@ -143,6 +146,8 @@ class GossipLabIT {
                                     run.addresses().get("seed").toString()),
                             seeds.stream().map(Program::address))
                     .toArray(String[]::new);
+            CountDownLatch joined = new CountDownLatch(2);
+            CountDownLatch answered = new CountDownLatch(1);
             CountDownLatch heard = new CountDownLatch(1);
             CountDownLatch removed = new CountDownLatch(1);
             run.listener(event -> {
@@ -150,10 +155,17 @@ class GossipLabIT {
                     heard.countDown();
                 } else if (event.subject() instanceof Removed) {
                     removed.countDown();
+                } else if (event.subject() instanceof GossipObservation.Joined) {
+                    joined.countDown();
+                } else if (event.kind() == TraceEvent.Kind.DELIVER
+                        && event.subject() instanceof LabMessage.LivenessReply
+                        && event.peer().host().startsWith("127.")) {
+                    answered.countDown();
                 }
             });
             Thread elsewhere = new Thread(() -> run.carryOut(Optional.of(Duration.ofSeconds(PATIENCE_SECONDS))));
             elsewhere.start();
+            assertTrue(joined.await(PATIENCE_SECONDS, TimeUnit.SECONDS), "our peers have not joined");
             Program victim = start(all);
             for (int i = 0; i < seeds.size() + 1; i++) {
                 victim.await(line -> line.startsWith("list "));
@@ -163,6 +175,7 @@ class GossipLabIT {
 
             assertTrue(heard.await(PATIENCE_SECONDS, TimeUnit.SECONDS), "no gossip from the Python peers");
             victim.await(line -> line.startsWith("gossip "));
+            assertTrue(answered.await(PATIENCE_SECONDS, TimeUnit.SECONDS), "no Python peer says that it is alive");
             victim.process().destroyForcibly().waitFor();
 
             assertTrue(removed.await(PATIENCE_SECONDS, TimeUnit.SECONDS), "nobody has reported the dead peer");

@@ -1,10 +1,10 @@
 package dsim.scenarios.cli;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.live.EndpointException;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.ScenarioReader;
@@ -14,8 +14,8 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,54 +44,58 @@ class GossipLiveIT {
 
     @Test
     void findsPeersFromASeedFile() throws Exception {
-        RunTime.growingFrom(Duration.ofSeconds(5), time -> {
-            try (LiveRun seeds = seeds()) {
-                Files.writeString(
-                        directory.resolve("seeds.txt"),
-                        "# the seeds of the class\n\n"
-                                + seeds.addresses().values().stream()
-                                        .map(address -> address + "   # one\n")
-                                        .collect(Collectors.joining()));
-                Thread elsewhere = new Thread(() -> seeds.carryOut(Optional.of(Duration.ofMinutes(1))));
-                elsewhere.start();
+        try (LiveRun seeds = seeds()) {
+            Files.writeString(
+                    directory.resolve("seeds.txt"),
+                    "# the seeds of the class\n\n"
+                            + seeds.addresses().values().stream()
+                                    .map(address -> address + "   # one\n")
+                                    .collect(Collectors.joining()));
+            Thread elsewhere = new Thread(() -> seeds.carryOut(Optional.empty()));
+            elsewhere.start();
 
-                Shell.Said said = run(
-                        "live",
-                        "gossip-peer",
-                        "--seeds",
-                        "seeds.txt",
-                        "--count",
-                        "4",
-                        "--for",
-                        time,
-                        "--log-file",
-                        "outputfile.txt");
+            try (Running four = peers(" --count 4 --log-file outputfile.txt")) {
+                four.prints("peer1 has joined", "peer2 has joined", "peer3 has joined", "peer4 has joined");
+                // Peers that register at the same time may not learn of each other. A later one learns of all.
+                try (Running late = peers("")) {
+                    late.prints("has joined").stop().assertSays(ExitCode.OK, "peer has joined with 2 neighbours");
+                }
 
+                Shell.Said said = four.prints(" originates message 1 ").stop();
+
+                assertEquals("dsim: read seeds.txt: 3 rows, none left out; 1 line skipped as comments\n", said.err());
+                said.assertSays(ExitCode.OK, " " + links(said.out()) + " (peers 4, ");
+            } finally {
                 seeds.stop();
                 elsewhere.join();
-                assertAll(
-                        () -> assertEquals(
-                                "dsim: read seeds.txt: 3 rows, none left out; 1 line skipped as comments\n",
-                                said.err()),
-                        () -> assertEquals(ExitCode.OK, said.exitCode(), said.out()),
-                        () -> assertTrue(said.out().contains("peer4 has joined with 2 neighbours"), said.out()),
-                        () -> assertTrue(said.out().contains(" 4 (peers 4, "), said.out()),
-                        () -> assertTrue(said.out().contains(" originates message 1\n"), said.out()));
             }
-        });
+        }
+    }
+
+    private static long links(String narration) {
+        return Pattern.compile("(peer[0-9]) is connected to (peer[0-9])")
+                .matcher(narration)
+                .results()
+                .map(link -> ImmutableSet.of(link.group(1), link.group(2)))
+                .distinct()
+                .count();
+    }
+
+    private Running peers(String options) {
+        String line = "live gossip-peer --seeds seeds.txt --liveness-every never --answer-within " + Running.PATIENCE;
+        return Shell.in(directory).start((line + options).split(" ", -1));
     }
 
     @Test
-    void reportsUnansweredSeeds() throws Exception {
-        RunTime.growingFrom(Duration.ofSeconds(2), time -> {
-            Files.writeString(directory.resolve("seeds.txt"), "127.0.0.1:1\n");
+    void reportsUnansweredSeeds() throws IOException {
+        Files.writeString(directory.resolve("seeds.txt"), "127.0.0.1:1\n");
 
-            Shell.Said said = run("live", "gossip-peer", "--seeds", "seeds.txt", "--for", time);
+        try (Running peer = peers("")) {
+            Shell.Said said = peer.prints("peer cannot connect to 127.0.0.1").stop();
 
             assertEquals(ExitCode.UNREACHABLE, said.exitCode(), said.out());
             assertTrue(said.err().endsWith("none left out\ndsim: too few seeds answered\n"), said.err());
-            assertTrue(said.out().contains("peer cannot connect to 127.0.0.1"), said.out());
-        });
+        }
     }
 
     @ParameterizedTest

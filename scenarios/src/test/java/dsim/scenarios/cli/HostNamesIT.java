@@ -1,13 +1,19 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +32,13 @@ class HostNamesIT {
     @Test
     void leadToTheAddressThatAccepts() throws IOException, InterruptedException {
         try (Program server = Program.dsim(directory, "serve", "clock", "--port", "0");
-                Program client = Program.withHosts(hosts(), "live", "cristian", "many.test:" + server.port())) {
+                Program client = Program.withHosts(
+                        hosts(),
+                        "live",
+                        "cristian",
+                        "many.test:" + server.port(),
+                        "--answer-within",
+                        Running.PATIENCE)) {
             assertEquals(ExitCode.OK, client.exitCode());
         }
     }
@@ -55,7 +67,11 @@ class HostNamesIT {
                         "regtest",
                         "--height",
                         "1",
-                        "--no-tamper")) {
+                        "--no-tamper",
+                        "--answer-within",
+                        Running.PATIENCE,
+                        "--headers-within",
+                        Running.PATIENCE)) {
                     client.prints("127.0.0.2:" + port);
                     client.prints("the block is valid");
                 }
@@ -69,6 +85,33 @@ class HostNamesIT {
             Shell.in(directory)
                     .run("live", "chord-get", "localhost:" + first.port(), "key")
                     .assertSays(ExitCode.FAILED, "key");
+        }
+    }
+
+    /** Services of Docker may have such names. */
+    @Test
+    void ofTrackersMayHaveAnUnderscore() throws IOException {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 bt_tracker\n");
+        try (ServerSocket tracker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            tracker.setSoTimeout(300_000);
+            String host = "bt_tracker:" + tracker.getLocalPort();
+            Shell.in(directory)
+                    .run("torrent-make", "hosts", "--tracker", "http://" + host + "/announce", "--out", "u.torrent")
+                    .assertSays(ExitCode.OK);
+
+            try (Program seed = Program.withHosts(hosts, "live", "torrent-seed", "u.torrent", "--dir", ".")) {
+                seed.prints("LIVE ");
+                try (Socket asked = tracker.accept()) {
+                    List<String> request = new BufferedReader(
+                                    new InputStreamReader(asked.getInputStream(), StandardCharsets.ISO_8859_1))
+                            .lines()
+                            .takeWhile(line -> !line.isEmpty())
+                            .toList();
+
+                    assertTrue(request.get(0).startsWith("GET /announce?"), request::toString);
+                    assertTrue(request.contains("Host: " + host), request::toString);
+                }
+            }
         }
     }
 

@@ -28,9 +28,12 @@ class ListenAddressesIT {
             feed.setSoTimeout(120_000);
             DatagramPacket request = new DatagramPacket(new byte[6], 6);
 
-            dsim("live arbitrage 127.0.0.1:" + feed.getLocalPort() + " --listen 0.0.0.0:0 --for 300ms");
+            try (Running detector = Shell.in(directory)
+                    .start("live", "arbitrage", "127.0.0.1:" + feed.getLocalPort(), "--listen", "0.0.0.0:0")) {
+                detector.prints("LIVE ");
+                feed.receive(request);
+            }
 
-            feed.receive(request);
             assertEquals(
                     InetAddress.getLoopbackAddress(), InetAddress.getByAddress(Arrays.copyOf(request.getData(), 4)));
         }
@@ -40,7 +43,17 @@ class ListenAddressesIT {
     void areThoseTowardsTheGcdInPlaceOfEveryInterface() throws IOException {
         try (Program gcd = Program.dsim(directory, "serve", "gcd", "--port", "0");
                 Program member = Program.dsim(
-                        directory, "live", "bully", "--gcd", "127.0.0.1:" + gcd.port(), "--listen", "0.0.0.0:0")) {
+                        directory,
+                        "live",
+                        "bully",
+                        "--gcd",
+                        "127.0.0.1:" + gcd.port(),
+                        "--listen",
+                        "0.0.0.0:0",
+                        "--answer-within",
+                        "5min",
+                        "--coordinator-within",
+                        "10min")) {
             member.prints("p1 has joined");
             gcd.prints(" at 127.0.0.1:");
         }

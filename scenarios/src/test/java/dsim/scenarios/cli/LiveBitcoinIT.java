@@ -57,7 +57,8 @@ class LiveBitcoinIT {
     }
 
     private Shell.Said live(String options) {
-        return Shell.in(directory).run(("live bitcoin " + options).split(" ", -1));
+        String patience = " --answer-within 5min --headers-within 5min --block-within 5min";
+        return Shell.in(directory).run(("live bitcoin " + options + patience).split(" ", -1));
     }
 
     private static JsonNode json(Shell.Said said) {
@@ -91,7 +92,8 @@ class LiveBitcoinIT {
     @CsvSource({"core, disconnected", "btcd, rejected"})
     void reportsTheReactionToTheTamperedBlock(String family, String reaction) throws Exception {
         serving(ImmutableMap.of("family", family, "network", "regtest-presegwit"), node -> {
-            Shell.Said said = live(node + " --network regtest --height 151 --submit --mine --json");
+            Shell.Said said =
+                    live(node + " --network regtest --height 151 --submit --mine --verdict-within 10s --json");
 
             JsonNode words = json(said).get("peers");
             assertEquals(ExitCode.OK, said.exitCode(), said.err());

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,21 +20,32 @@ class LiveRunCommandIT {
     @ParameterizedTest
     @ValueSource(strings = {"datagram", "stream"})
     void electsALeaderOnRealSockets(String transport) throws Exception {
-        RunTime.growingFrom(Duration.ofSeconds(1), time -> {
-            Files.writeString(directory.resolve("few.yaml"), """
-                stop: {at: 1min}
-                nodes:
-                  p: {run: bully, count: 3, params: {answer-within: 30s, coordinator-within: 60s, transport: %s}}
-                expect: [{eventually: leader-agreed}, {always: at-most-one-leader}]
-                """.formatted(transport));
+        Files.writeString(directory.resolve("few.yaml"), """
+            stop: {at: 5min}
+            nodes:
+              p: {run: bully, count: 3, params: {answer-within: 5min, coordinator-within: 10min, transport: %s}}
+            expect: [{eventually: leader-agreed}, {always: at-most-one-leader}]
+            """.formatted(transport));
 
-            Shell.Said said = Shell.in(directory).run("live", "run", "few.yaml", "--for", time);
+        try (Running nodes = Shell.in(directory).start("live", "run", "few.yaml", "--record", "few.rec")) {
+            Shell.Said said = nodes.records(
+                            directory.resolve("few.rec"), "p1.*receives Coordinator", "p2.*receives Coordinator")
+                    .stop();
 
             assertEquals("", said.err());
             assertEquals(ExitCode.OK, said.exitCode(), said.out());
             assertTrue(said.out().startsWith("LIVE few, seed 1\n"), said.out());
             assertTrue(said.out().contains("process 3 is the new coordinator"), said.out());
-        });
+        }
+    }
+
+    @Test
+    void endsAtTheTimeOfTheScenario() throws IOException {
+        Files.writeString(directory.resolve("one.yaml"), "stop: {at: 1ms}\nnodes: {p: {run: bully}}");
+
+        Shell.in(directory)
+                .run("live", "run", "one.yaml")
+                .assertSays(ExitCode.OK, "process 1 is the new coordinator", "ended time over");
     }
 
     @Test

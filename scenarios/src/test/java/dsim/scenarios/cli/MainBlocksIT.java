@@ -68,7 +68,7 @@ class MainBlocksIT {
             node.prints("serves the regtest chain");
 
             Shell.in(directory)
-                    .run("live", "bitcoin", address, "--height", "170")
+                    .run("live", "bitcoin", address, "--height", "170", "--answer-within", Running.PATIENCE)
                     .assertSays(ExitCode.OK, "block 170 of regtest");
         }
     }

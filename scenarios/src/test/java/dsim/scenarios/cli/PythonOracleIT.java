@@ -84,7 +84,7 @@ class PythonOracleIT {
                 .redirectErrorStream(true)
                 .start();
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(process.waitFor(1, TimeUnit.MINUTES));
+            assertTrue(process.waitFor(5, TimeUnit.MINUTES));
             List<Object> seen = new ArrayList<>(
                     output.lines().map(ProgramObservation.Printed::new).toList());
             seen.add(new ProgramObservation.Exited(process.exitValue()));

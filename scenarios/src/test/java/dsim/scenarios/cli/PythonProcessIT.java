@@ -220,7 +220,7 @@ class PythonProcessIT {
 
         assertEquals(3, serverNodeAndChild.size());
         // An orphan that is not reaped counts as alive, but has no command any more.
-        assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
+        assertTimeoutPreemptively(Duration.ofMinutes(5), () -> {
             while (serverNodeAndChild.stream()
                     .anyMatch(process -> process.info().command().isPresent())) {
                 Thread.sleep(10);

@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordingIT {
 
     private static final String FEW = """
-            stop: {at: 1500ms}
-            nodes:
-              p: {run: bully, count: 3, params: {answer-within: 400ms, coordinator-within: 800ms, transport: stream}}
-            expect: [{eventually: leader-agreed}]
-            """;
+        stop: {at: 5min}
+        nodes:
+          p: {run: bully, count: 3, params: {answer-within: 5min, coordinator-within: 10min, transport: stream}}
+        expect: [{eventually: leader-agreed}]
+        """;
 
     @TempDir
     private static Path directory;
@@ -36,10 +36,18 @@ class RecordingIT {
     @BeforeAll
     static void record() throws IOException {
         Files.writeString(directory.resolve("few.yaml"), FEW);
-        Shell.Said said = Shell.in(directory).run("live", "run", "few.yaml", "--record", "few.rec", "--seed", "7");
+        Shell.Said said =
+                recordUntil("few", "p1.*receives Coordinator", "p2.*receives Coordinator", "\"connection\": 1,\"hex\"");
         assertEquals(ExitCode.OK, said.exitCode(), said.out() + said.err());
         assertTrue(said.out().contains("next      dsim replay few.rec\n"), said.out());
         recorded = Files.readString(directory.resolve("few.rec"));
+    }
+
+    private static Shell.Said recordUntil(String name, String... steps) {
+        try (Running nodes =
+                Shell.in(directory).start("live", "run", name + ".yaml", "--record", name + ".rec", "--seed", "7")) {
+            return nodes.records(directory.resolve(name + ".rec"), steps).stop();
+        }
     }
 
     private static Shell.Said replay(String text) throws IOException {
@@ -69,27 +77,30 @@ class RecordingIT {
 
     @Test
     void differsAtAChangedInput() throws IOException {
-        int timer = recorded.indexOf("\"input\": \"timer\",\"number\": 1,");
+        Files.writeString(
+                directory.resolve("one.yaml"),
+                "stop: {at: 5min}\nnodes: {p: {run: bully, params: {answer-within: 1ms}}}");
+        String timer = "\"input\": \"timer\",\"number\": ";
+        recordUntil("one", timer + "1,");
 
-        Shell.Said said = replay(recorded.substring(0, timer)
-                + recorded.substring(timer).replaceFirst("\"number\": 1,", "\"number\": 99,"));
+        Shell.Said said = replay(Files.readString(directory.resolve("one.rec")).replace(timer + "1,", timer + "99,"));
 
         assertEquals(ExitCode.DIVERGED, said.exitCode(), said.out() + said.err());
-        assertTrue(said.out().startsWith("LIVE REPLAY few: the replay differs from the record\n"), said.out());
+        assertTrue(said.out().startsWith("LIVE REPLAY one: the replay differs from the record\n"), said.out());
         assertTrue(said.out().contains("  > timer "), said.out());
         assertTrue(said.out().contains("  > no further effect\n"), said.out());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "recording": 3              | "recording": 4              | it was written by a later release
-            "node": "p1"                | "node": "p9"                | impossible step: unknown node 'p9'
-            "input": "bytes"            | "input": "beats"            | unknown input 'beats'
-            "run: bully                 | "run: bulli                 | line
-            "connection": 1,"hex"       | "connection": 77,"hex"      | its node has no connection 77
-            "digest": "                 | "digest": "0                | the record was modified
-            "dsim": "                   | "dsim": "0                  | the text of the record was modified
-            """)
+        "recording": 3              | "recording": 4              | it was written by a later release
+        "node": "p1"                | "node": "p9"                | impossible step: unknown node 'p9'
+        "input": "bytes"            | "input": "beats"            | unknown input 'beats'
+        "run: bully                 | "run: bulli                 | line
+        "connection": 1,"hex"       | "connection": 77,"hex"      | its node has no connection 77
+        "digest": "                 | "digest": "0                | the record was modified
+        "dsim": "                   | "dsim": "0                  | the text of the record was modified
+        """)
     void isRejectedIfInconsistent(String part, String other, String says) throws IOException {
         String changed = recorded.replace(part.replace("\"run", "run"), other.replace("\"run", "run"));
 
@@ -120,12 +131,13 @@ class RecordingIT {
 
     @Test
     void stopsAtItsSizeLimitWithoutStoppingTheRun() throws IOException {
-        Shell.Said said =
-                Shell.in(directory).run("live", "run", "few.yaml", "--record", "short.rec", "--record-limit", "4KiB");
+        String line = "live run few.yaml --record short.rec --record-limit 1536B --set expect=[]";
+
+        Shell.Said said = Shell.in(directory).runUntil("3 answers OK to 1", line.split(" ", -1));
 
         assertEquals(ExitCode.OK, said.exitCode(), said.out());
-        assertTrue(said.out().contains("recording stopped: the file reached its limit of 4096 bytes"), said.out());
-        assertTrue(Files.size(directory.resolve("short.rec")) <= 4096);
+        assertTrue(said.out().contains("recording stopped: the file reached its limit of 1536 bytes"), said.out());
+        assertTrue(Files.size(directory.resolve("short.rec")) <= 1536);
         assertEquals(ExitCode.OK, Shell.in(directory).run("replay", "short.rec").exitCode());
     }
 
@@ -135,7 +147,7 @@ class RecordingIT {
         Process process = new ProcessBuilder(
                         "sh",
                         "-c",
-                        "ulimit -f 2; exec \"$@\" live run few.yaml --record cut.rec",
+                        "ulimit -f 2; exec \"$@\" live run few.yaml --record cut.rec --for 1ms",
                         "sh",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",

@@ -93,7 +93,10 @@ class RevisionsTest {
 
     @Test
     void areNamedIfARecordingDiffers() {
-        with(edition(20, 2)).run("live", "run", "task.yaml", "--record", "old.rec");
+        try (Running live = with(edition(20, 2))
+                .start("live", "run", "task.yaml", "--record", "old.rec", "--for", Running.PATIENCE)) {
+            live.records(directory.resolve("old.rec"), "\"input\": \"timer\"");
+        }
 
         with(edition(20, 2).revision(2, SHORTER)).run("replay", "old.rec").assertSays(ExitCode.OK, "identical: ");
         with(edition(20, 1).revision(2, COUNTED, "alarm.count"))

@@ -25,8 +25,8 @@ class ScenarioExportIT {
         return Shell.in(directory).run(line.split(" ", -1));
     }
 
-    private Program start(String line) throws IOException {
-        return Program.dsim(directory, line.split(" ", -1));
+    private Running start(String line) {
+        return Shell.in(directory).start(line.split(" ", -1));
     }
 
     private JsonNode json(String line) {
@@ -48,13 +48,15 @@ class ScenarioExportIT {
         return all;
     }
 
+    /** A follower waits for --answer-within before it probes, so this timeout cannot be minutes. */
     @Test
     void modelsAGroupWhoseLeaderIsKilled() throws IOException {
-        try (Program gcd = start("serve gcd --port 0")) {
-            String member = "live bully 127.0.0.1:" + gcd.port() + " --identity ";
-            try (Program leader = start(member + "300,3000000")) {
+        try (Running gcd = start("serve gcd --port 0")) {
+            String member = "live bully 127.0.0.1:" + gcd.port()
+                    + " --answer-within 10s --coordinator-within 20s --probe-after 100ms --identity ";
+            try (Program leader = Program.dsim(directory, (member + "300,3000000").split(" ", -1))) {
                 leader.prints("new coordinator");
-                try (Program recorded = start(member + "20,1234567 --record group.rec")) {
+                try (Running recorded = start(member + "20,1234567 --record group.rec")) {
                     recorded.prints("follows 300/3000000");
                     leader.kill();
                     recorded.prints("20/1234567 is the new coordinator");
@@ -74,10 +76,10 @@ class ScenarioExportIT {
     @Test
     void modelsAFeedWithTheSameCycles() throws IOException {
         Files.writeString(directory.resolve("q.csv"), "EUR,USD,1.1\nGBP,USD,1.25\nEUR,GBP,0.9\n0.3,EUR,GBP,0.88\n");
-        try (Program feed = start("serve pricefeed --port 0 --script q.csv");
-                Program detector =
-                        start("live arbitrage 127.0.0.1:" + feed.port() + " --max-age 1h --record feed.rec")) {
-            detector.prints("reports the end");
+        try (Running feed = start("serve pricefeed --port 0 --script q.csv");
+                Running detector = start("live arbitrage 127.0.0.1:" + feed.port()
+                        + " --tolerance 1e-6 --max-age 1h --silence-after 5min --record feed.rec")) {
+            detector.prints("reports the end").records(directory.resolve("feed.rec"), "CycleEnded");
             assertFalse(json("replay feed.rec").path("opportunities").isEmpty());
         }
 
@@ -90,7 +92,7 @@ class ScenarioExportIT {
 
     @Test
     void leavesOutChecksThatWaitForAFault() {
-        JsonNode live = json("live run bully-leader-crash --for 300ms --record run.rec");
+        JsonNode live = json("live run bully-leader-crash --for 10ms --record run.rec");
 
         assertTrue(live.get("unchecked").asString().contains("after: crash"), live.toString());
         dsim("export run.rec --format scenario --out model.yaml").assertSays(0);

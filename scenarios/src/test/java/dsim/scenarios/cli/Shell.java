@@ -89,6 +89,18 @@ final class Shell {
         return new Said(exitCode, "", err.toString());
     }
 
+    /** Starts a live command, which runs beside the test. */
+    Running start(String... args) {
+        return new Running((out, err) -> Main.run(console(out, err), args));
+    }
+
+    /** Runs a live command until it has printed a text. */
+    Said runUntil(String text, String... args) {
+        try (Running command = start(args)) {
+            return command.prints(text).stop();
+        }
+    }
+
     Console console() {
         return console(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
     }

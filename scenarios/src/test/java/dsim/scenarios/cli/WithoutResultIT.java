@@ -8,7 +8,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,16 +16,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients whose time is over before they have a result, and programs that do not understand each other. */
 class WithoutResultIT {
+    private static final String BYTES = "\"input\": \"bytes\"";
+
     @TempDir
     private Path directory = Path.of("");
 
-    private Shell.Said live(String command, ServerSocket server, String time) throws IOException {
+    private String[] words(String command, ServerSocket server) throws IOException {
         String address = "127.0.0.1:" + server.getLocalPort();
         Files.writeString(directory.resolve("seeds"), address);
         Files.writeString(directory.resolve("table.csv"), "id,name,team,year\nquill,Ada,Owls,2001\n");
         Shell.in(directory).run("torrent-make", "table.csv", "--tracker", "http://" + address, "--out", "x.torrent");
-        return Shell.in(directory)
-                .run(("live " + command.replace("SERVER", address) + " --for " + time).split(" ", -1));
+        return ("live " + command.replace("SERVER", address)).split(" ", -1);
+    }
+
+    private Shell.Said live(String command, ServerSocket server) throws IOException {
+        return Shell.in(directory).run(words(command, server));
+    }
+
+    /** Runs a client until it has taken an input of which it prints nothing. */
+    private Shell.Said liveUntil(String input, String command, ServerSocket server) throws IOException {
+        try (Running client = Shell.in(directory).start(words(command + " --record client.rec", server))) {
+            return client.records(directory.resolve("client.rec"), input).stop();
+        }
     }
 
     private static ServerSocket server() throws IOException {
@@ -54,7 +65,7 @@ class WithoutResultIT {
             })
     void failAtASilentServer(String command) throws IOException {
         try (ServerSocket silent = server()) {
-            live(command, silent, "100ms").assertSays(ExitCode.UNREACHABLE);
+            live(command + " --for 100ms", silent).assertSays(ExitCode.UNREACHABLE);
         }
     }
 
@@ -64,20 +75,18 @@ class WithoutResultIT {
             strings = {
                 "berkeley SERVER",
                 "chord-get SERVER key",
-                "chord --join SERVER",
-                "cristian SERVER",
-                "gcd SERVER",
-                "bully --gcd SERVER",
-                "gossip-peer --seeds seeds"
+                "chord --join SERVER --answer-within 5min",
+                "cristian SERVER --answer-within 5min",
+                "gcd SERVER --gcd-within 5min",
+                "bully --gcd SERVER --answer-within 5min --coordinator-within 10min",
+                "gossip-peer --seeds seeds --answer-within 5min --liveness-every never"
             })
-    void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws Exception {
-        RunTime.growingFrom(Duration.ofMillis(500), time -> {
-            try (ServerSocket server = server()) {
-                answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
+    void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws IOException {
+        try (ServerSocket server = server()) {
+            answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
 
-                live(command, server, time).assertSays(ExitCode.UNREACHABLE, "try another --dialect");
-            }
-        });
+            liveUntil(BYTES, command, server).assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+        }
     }
 
     private static void answerOnce(ServerSocket server, byte[] answer) {
@@ -104,7 +113,11 @@ class WithoutResultIT {
         try (ServerSocket gcd = server()) {
             answerOnce(gcd, ("V" + answer + "\n.").getBytes(StandardCharsets.US_ASCII)); // a pickle of protocol 0
 
-            live(command, gcd, "30s").assertSays(ExitCode.UNREACHABLE, hint);
+            String patience = command.startsWith("gcd")
+                    ? " --gcd-within 5min"
+                    : " --answer-within 5min --coordinator-within 10min";
+
+            live(command + patience, gcd).assertSays(ExitCode.UNREACHABLE, hint);
         }
     }
 
@@ -113,7 +126,7 @@ class WithoutResultIT {
         try (ServerSocket server = server()) {
             answerOnce(server, "TEXT".getBytes(StandardCharsets.US_ASCII));
 
-            live("uppercase SERVER text --transport tcp --answer-within 1min", server, "3s")
+            liveUntil(BYTES, "uppercase SERVER text --transport tcp --answer-within 5min", server)
                     .assertSays(ExitCode.OK, "answer TEXT");
         }
     }
@@ -123,7 +136,7 @@ class WithoutResultIT {
         ServerSocket gone = server();
         gone.close();
 
-        live("torrent-fetch x.torrent --out copy", gone, "3s")
+        liveUntil("REFUSED", "torrent-fetch x.torrent --out copy", gone)
                 .assertSays(ExitCode.UNREACHABLE, "has not answered: connection refused");
     }
 

@@ -29,7 +29,7 @@ class ClusterExecutorTest {
         @Override
         public byte[] execute(Task task) {
             idle.countDown();
-            if (!Uninterruptibles.awaitUninterruptibly(idle, Duration.ofSeconds(60))) {
+            if (!Uninterruptibles.awaitUninterruptibly(idle, Duration.ofMinutes(2))) {
                 throw new AssertionError(idle.getCount() + " processors stay idle");
             }
             return task.call();

@@ -11,6 +11,8 @@ import dsim.scenarios.yaml.ResourceLoader;
 import dsim.testkit.SeededTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,14 +185,15 @@ class ScenarioFuzzTest {
     }
 
     private static void assertQuickly(String yaml) {
-        long before = System.nanoTime();
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadCpuTime();
 
         ParseResult reading = read(yaml.getBytes(StandardCharsets.UTF_8));
 
         assertSound(reading);
         assertTrue(reading.scenario().isEmpty());
-        long seconds = (System.nanoTime() - before) / 1_000_000_000;
-        assertTrue(seconds < 60, "took " + seconds + " s");
+        long seconds = (threads.getCurrentThreadCpuTime() - before) / 1_000_000_000;
+        assertTrue(seconds < 60, "took " + seconds + " s of processor time");
     }
 
     /** What takes time that grows faster than the file would take hours here. */

@@ -26,7 +26,7 @@ class WorkerPoolTest {
                 () -> Optional.of(begun.incrementAndGet()).filter(task -> task <= 9),
                 task -> {
                     running.countDown();
-                    return Uninterruptibles.awaitUninterruptibly(running, Duration.ofSeconds(20));
+                    return Uninterruptibles.awaitUninterruptibly(running, Duration.ofMinutes(2));
                 },
                 (task, result) -> ranTogether.add(result));
 

@@ -48,7 +48,7 @@ def listen(handler):
 
 def call(address, text, answered=False):
     """Sends one message over a connection of its own."""
-    with socket.create_connection(address, 10) as connection:
+    with socket.create_connection(address, 120) as connection:
         connection.sendall(text.encode())
         return connection.recv(1024).decode() if answered else ""
 
@@ -268,7 +268,7 @@ class Peer:
         if self.dialect == "ping":
             call(address, f"(PEER)PING:{HOST}:{self.port}")
         elif self.dialect in ("json", "framed"):
-            socket.create_connection(address, 2).close()
+            socket.create_connection(address, 120).close()
         else:
             call(address, f"Liveness Request:{time.time()}:{HOST}", True)
 
