@@ -20,7 +20,8 @@ public final class PriceFeed implements AlgorithmProvider {
                         (group, context) -> new PriceFeedServer(group.config(), context))
                 .summary("a feed of exchange rates that plants arbitrage opportunities and reports each")
                 .transport(config -> FeedWire.ofFeed(config.layout()))
-                .revision(2, "the columns units, bid and ask of a table of rates are used")
+                .revision(
+                        2, "the columns units, bid and ask of a table of rates are used, and its day numbers are dates")
                 .server()
                 .narrator(FeedNarration.SENTENCES)
                 .serve(
