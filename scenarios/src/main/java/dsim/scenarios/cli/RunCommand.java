@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.reports.print.PlainText;
@@ -32,6 +33,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.yaml.Diagnostic;
 import dsim.trace.MessagesInFlight;
 import dsim.trace.TraceSink;
 import java.io.IOException;
@@ -127,7 +129,13 @@ final class RunCommand implements Callable<Integer> {
         files.check(console, live.program(console, reading));
         Optional<EventFile> events = log == LogFormat.JSON ? place.newEvents() : Optional.empty();
         try (Interruption interruption = new Interruption(console)) {
-            return run(scenario, plan, place, events, interruption);
+            return run(
+                    scenario,
+                    Lists.transform(reading.warnings(), Diagnostic::sentence),
+                    plan,
+                    place,
+                    events,
+                    interruption);
         } finally {
             if (events.isPresent()) {
                 events.get().close();
@@ -140,7 +148,12 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private int run(
-            Scenario scenario, RunPlan plan, RecordPlace place, Optional<EventFile> events, Interruption interruption) {
+            Scenario scenario,
+            List<String> warnings,
+            RunPlan plan,
+            RecordPlace place,
+            Optional<EventFile> events,
+            Interruption interruption) {
         List<TraceSink> listeners = new ArrayList<>(listeners(scenario));
         events.ifPresent(listeners::add);
         RunTimeline timeline = new RunTimeline();
@@ -162,11 +175,11 @@ final class RunCommand implements Callable<Integer> {
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
                 : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
-        print(report(result, timeline).wallMillis(wallMillis), kept, scenario);
+        print(report(result, timeline, warnings).wallMillis(wallMillis), kept, scenario);
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {
-            files.write(report(result, timeline)
+            files.write(report(result, timeline, warnings)
                     .diagram(recorder.map(recorded ->
                             recorded.diagram(result, again -> ScenarioRun.of(scenario, again, interruption))))
                     .next(console.call().with(again()))
@@ -192,8 +205,9 @@ final class RunCommand implements Callable<Integer> {
         return listeners.build();
     }
 
-    private RunReport report(RunResult result, RunTimeline timeline) {
+    private RunReport report(RunResult result, RunTimeline timeline, List<String> warnings) {
         return new RunReport(result)
+                .warnings(warnings)
                 .overrides(Given.overrides(console, set, seed, until))
                 .charts(timeline);
     }

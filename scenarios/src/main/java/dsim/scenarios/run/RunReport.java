@@ -77,6 +77,7 @@ public final class RunReport {
     private ImmutableList<Section> sections = ImmutableList.of();
     private Optional<SpaceTime> diagram = Optional.empty();
     private final List<Fact> facts = new ArrayList<>();
+    private final List<String> warnings;
     private final List<Command> next = new ArrayList<>();
 
     /** Where a run took place. */
@@ -98,6 +99,7 @@ public final class RunReport {
     public RunReport(RunResult result) {
         this.result = result;
         this.scenario = result.scenario();
+        this.warnings = new ArrayList<>(result.warnings());
     }
 
     /** Sets where the run took place. */
@@ -142,6 +144,12 @@ public final class RunReport {
         return this;
     }
 
+    /** Adds warnings about the scenario's files to those of the run. */
+    public RunReport warnings(List<String> sentences) {
+        warnings.addAll(0, sentences);
+        return this;
+    }
+
     /** Adds a fact to those at the end. */
     public RunReport fact(Fact fact) {
         facts.add(fact);
@@ -171,7 +179,7 @@ public final class RunReport {
         }
         if (unreachable.isEmpty()
                 && (world == World.SIMULATED || !scenario.claims().isEmpty())) {
-            all.add(new Paragraphs("warnings", "Warnings", result.warnings()));
+            all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
         }
         all.add(footer(), answer());
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));

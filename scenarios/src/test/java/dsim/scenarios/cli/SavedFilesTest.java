@@ -75,6 +75,17 @@ class SavedFilesTest {
     }
 
     @Test
+    void saysInTheReportThatRoundTripsAreHalved() throws IOException {
+        write("delays.csv", "rtt (ms)\n24\n3\n");
+        write("task.yaml", TASK + "network: {latency: {dist: empirical, file: delays.csv}}");
+
+        String json = dsim("run task.yaml --json --html page.html").out();
+
+        assertTrue(json.contains("round trips, halved"), json);
+        assertTrue(Files.readString(directory.resolve("page.html")).contains("round trips, halved"));
+    }
+
+    @Test
     void findsAFileBesideItsScenarioFirst() throws IOException {
         Files.createDirectory(directory.resolve("lab"));
         write("lab/base.yaml", TASK + "network: {latency: {dist: empirical, file: delays.txt}}");
