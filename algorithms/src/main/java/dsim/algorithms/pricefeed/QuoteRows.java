@@ -153,6 +153,9 @@ final class QuoteRows {
             String name = Cells.key(table.name(other));
             if (!price.used().contains(other)
                     && (other < base && quote >= 0 && !name.matches(INDEX) || name.matches(".*(time|date).*"))) {
+                if (table.sample().get(0).cell(other).contains("/")) {
+                    return new Columns(other, base, quote, price); // so that the error names the forms of a date
+                }
                 throw table.mistake(
                         table.sample().get(0),
                         other,

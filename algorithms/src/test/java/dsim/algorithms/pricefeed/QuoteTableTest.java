@@ -50,6 +50,7 @@ class QuoteTableTest {
                 "base,quote,amount,rate~EUR,SEK,1,11~JPY,SEK,100,7.5 | units",
                 "base,quote,units,rate~EUR,SEK,250,11 | volume",
                 "time,pair,price~03/04/2031,EURUSD,1.1 | 2031-03-04",
+                "date,pair,price~03/04/2031,EURUSD,1.1 | 2031-03-04",
                 "date,pair,price~2024,EURUSD,1.1 | 2031-03-04",
                 "date,pair,price~12000,EURUSD,1.1 | from 1970",
                 "date,pair,price~45292,EURUSD,1.1~7,EURUSD,1.2 | 2031-03-04",
