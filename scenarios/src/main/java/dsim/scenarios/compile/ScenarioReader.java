@@ -87,7 +87,7 @@ public final class ScenarioReader {
     }
 
     private static String nameOf(String file) {
-        return file.replaceFirst("^.*[/\\\\]", "").replaceFirst("\\.ya?ml$", "");
+        return file.replaceFirst("^.*[/\\\\]", "").replaceFirst("(?i)\\.ya?ml$", "");
     }
 
     private ParseResult compile(String name, Tree.Mapping tree, ResourceLoader files, Diagnostics diagnostics) {

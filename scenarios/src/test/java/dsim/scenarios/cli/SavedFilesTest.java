@@ -86,6 +86,13 @@ class SavedFilesTest {
     }
 
     @Test
+    void takesTheExtensionOfAScenarioInCapitals() throws IOException {
+        write("task.YAML", "scenario: task\n" + TASK);
+
+        dsim("run task.YAML").assertSays(0, "task, seed 1");
+    }
+
+    @Test
     void findsAFileBesideItsScenarioFirst() throws IOException {
         Files.createDirectory(directory.resolve("lab"));
         write("lab/base.yaml", TASK + "network: {latency: {dist: empirical, file: delays.txt}}");
