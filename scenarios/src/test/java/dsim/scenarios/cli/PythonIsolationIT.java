@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dsim.scenarios.python.process.Interpreter;
@@ -206,6 +207,27 @@ class PythonIsolationIT {
         lab.dsim("run s.yaml --out records/r").assertSays(0);
         lab.dsim("replay records/r --run-programs").assertSays(0);
         lab.run("nodes: {a: {python: -m missing}}").assertSays(2, "finds no module 'missing'");
+    }
+
+    @Test
+    void hashesTheModuleThatAToolIsToImport() throws IOException {
+        lab.write("checks.py", "import unittest\nclass Nothing(unittest.TestCase):\n    def test(self): pass");
+        lab.write("s.yaml", "stop: {at: 1s}\nnodes: {a: {python: -m unittest checks}}");
+
+        lab.dsim("run s.yaml --out r").assertSays(0, "PASS");
+
+        assertTrue(Files.readString(lab.directory().resolve("r/run.json")).contains("a: checks.py"));
+    }
+
+    @Test
+    void startsAnEventLoopInAPythonThatHasPidfd() throws IOException {
+        lab.write("a.py", """
+            import asyncio
+            os.pidfd_open = lambda *_: os.openpty()  # refused too, and every build has it
+            print(asyncio.run(asyncio.sleep(1, 'slept')))
+            """);
+
+        lab.run(ALONE).assertSays(0, "slept");
     }
 
     @Test

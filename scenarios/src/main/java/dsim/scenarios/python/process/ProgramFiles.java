@@ -86,6 +86,8 @@ final class ProgramFiles {
         if (script.isPresent()) {
             directories.add(Objects.requireNonNull(script.get().getParent()));
             addSource(script.get());
+        } else {
+            importsByName = true; // a tool such as unittest or flask imports the module that an argument names
         }
         List<String> input = Lists.transform(node.config().input(), Template::text);
         addText(node.name());

@@ -16,7 +16,7 @@ class Service:
 
 
 print([name for name, _ in inspect.getmembers(Service(), inspect.ismethod)])
-print([name for name, _ in inspect.getmembers(Service, inspect.isfunction)])
+print([name for name, _ in inspect.getmembers(Service, inspect.isfunction)], isinstance(None.__hash__(), int))
 
 signal.signal(signal.SIGCHLD, signal.SIG_IGN)
 if not os.fork():

@@ -32,9 +32,11 @@ attempt(input)
 
 follower = os.dup(os.open("redirections.py", os.O_RDONLY))
 os.lseek(follower, 0, os.SEEK_END)
+before = os.fstat(follower)
 with open("redirections.py", "a") as source:
     source.write("# appended\n")
 print(os.read(follower, 99), sorted(os.listdir(os.open(".", os.O_RDONLY))))
+print(os.path.samestat(before, os.stat("redirections.py")))
 print([(entry, isinstance(entry, os.DirEntry)) for entry in os.scandir() if entry.name == "log"], flush=True)
 
 reading, writing = os.pipe()

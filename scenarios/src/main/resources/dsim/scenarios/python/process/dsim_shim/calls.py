@@ -45,12 +45,12 @@ TABLE = {
             makedev memfd_create minor nice posix_fadvise posix_fallocate pread preadv putenv pwrite pwritev
             register_at_fork sched_get_priority_max sched_get_priority_min sched_param stat_result statvfs_result
             strerror sysconf tcgetpgrp terminal_size times_result ttyname umask uname_result unsetenv waitid_result
-            waitstatus_to_exitcode""",
+            waitstatus_to_exitcode statx_result""",
         refused="""
             chflags chroot closerange eventfd eventfd_read eventfd_write execv execve fchdir forkpty grantpt initgroups
             lchflags login_tty mkfifo mknod openpty pidfd_open posix_openpt posix_spawn posix_spawnp ptsname removexattr
             sched_getparam sched_getscheduler sched_rr_get_interval sched_setparam sched_setscheduler setegid seteuid
-            setgid setgroups setns setregid setresgid setresuid setreuid setuid setxattr splice symlink tcsetpgrp
+            setgid setgroups setns setregid setresgid setresuid setreuid setuid setxattr splice statx symlink tcsetpgrp
             timerfd_create timerfd_gettime timerfd_gettime_ns timerfd_settime timerfd_settime_ns unlockpt unshare
             waitid""",
     ),

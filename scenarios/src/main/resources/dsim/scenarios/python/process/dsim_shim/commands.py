@@ -94,6 +94,11 @@ def _skip_reloader(reloader: Any) -> None:
     replace(reloader, run_with_reloader=lambda serve, *_args, **_options: serve())
 
 
+def _skip_probe(unix_events: Any) -> None:
+    """From 3.14 on, each event loop tries `os.pidfd_open`, which is refused, to see how it could wait for commands."""
+    replace(unix_events, can_use_pidfd=lambda: False)
+
+
 def _find_library(name: str) -> str | None:
     """The library would ask `ldconfig` and the compiler. This reads the cache of `ldconfig` and the search path."""
     files: list[str] = []
@@ -109,6 +114,7 @@ def _find_library(name: str) -> str | None:
 def install() -> None:
     if sys.platform == "linux":
         after_import("ctypes.util", lambda util: replace(util, find_library=_find_library))
+    after_import("asyncio.unix_events", _skip_probe)
     after_import("werkzeug._reloader", _skip_reloader)
     replace(os, system=_system)
     replace(subprocess, Popen=Popen)

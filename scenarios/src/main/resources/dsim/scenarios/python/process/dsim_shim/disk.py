@@ -81,6 +81,14 @@ def hidden_links(status: os.stat_result) -> int:
     return 0
 
 
+def inode_to_show(status: os.stat_result) -> Inode:
+    """A copy has that of its original, or a program that follows the file would take it for a new one."""
+    with contextlib.suppress(OSError):
+        device, number = readlink(_record("source", inode(status))).split()
+        return int(device), int(number)
+    return inode(status)
+
+
 def _copy(original: str, path: str) -> None:
     with real_open(original, "rb") as source:
         unlink(path)
@@ -91,6 +99,7 @@ def _copy(original: str, path: str) -> None:
     with contextlib.suppress(OSError):  # two names of one file, or a file system without hard links
         link(path, kept)
         symlink(kept, copy_of(inode(status)))
+        symlink(f"{status.st_dev} {status.st_ino}", _record("source", inode(stat(path))))
 
 
 def _expand(original: str, path: str) -> None:

@@ -92,10 +92,11 @@ def _stat(path: Any, **options: Any) -> os.stat_result:
     is_own = originals.is_own(path) if isinstance(path, int) else disk.is_own(path)
     seconds = (timestamps.of_own(path) if is_own else disk.ORIGINAL_NANOS) / 1e9
     links = real.st_nlink - (disk.hidden_links(real) if is_own else 0)
+    device, number = disk.inode_to_show(real) if is_own else disk.inode(real)
     fields = {name: getattr(real, name) for name in ("st_blksize", "st_blocks", "st_rdev")}
     for name in ("st_atime", "st_mtime", "st_ctime"):
         fields.update({name: seconds, name + "_ns": round(seconds * 1e9)})
-    return os.stat_result((*real[:3], links, *real[4:7], *[int(seconds)] * 3), fields)
+    return os.stat_result((real.st_mode, number, device, links, *real[4:7], *[int(seconds)] * 3), fields)
 
 
 class LogFile(io.TextIOWrapper):

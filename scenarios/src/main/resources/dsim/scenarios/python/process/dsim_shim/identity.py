@@ -159,7 +159,7 @@ def _number_native_objects() -> None:
             if issubclass(type(thing), _NATIVE_TYPES):
                 _older[address_of(thing)] = hash(thing), thing
         for cls in _NATIVE_TYPES:
-            replace_in_c_class(cls, __hash__=SlotWrapper("__hash__", _hash_native))
+            replace_in_c_class(cls, __hash__=_hash_native)
         for cls in (*_NATIVE_TYPES, *_subclasses(type), object):
             words(cls)[_HASH_SLOT] = slot
 

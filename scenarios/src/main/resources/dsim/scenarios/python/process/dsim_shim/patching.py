@@ -32,8 +32,8 @@ class SlotWrapper(Builtin):
     def __init__(self, name: str, function: Callable[..., Any]) -> None:
         super().__init__("builtins", name, function)
 
-    def __get__(self, thing: object, _cls: type | None = None) -> Callable[..., Any]:
-        return self if thing is None else functools.partial(self._function, thing)
+    def __get__(self, thing: object, cls: type | None = None) -> Callable[..., Any]:
+        return self if thing is None and cls is not type(None) else functools.partial(self._function, thing)
 
 
 def replace(owner: object, /, **replacements: object) -> None:
