@@ -16,7 +16,6 @@
     <module>sim-core</module>
     <module>reports</module>
     <module>algorithms</module>
-    <module>.mvn/analysis</module>
     <module>scenarios</module>
   </modules>
 
@@ -356,36 +355,6 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <!-- Error Prone for tests, except those in .mvn/analysis/unchecked-tests.txt. That list only shrinks. -->
-          <execution>
-            <id>test-analysis</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
-            <configuration>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.build.directory}/checked-tests</compileSourceRoot>
-              </compileSourceRoots>
-              <outputDirectory>${project.build.directory}/test-analysis</outputDirectory>
-              <generatedTestSourcesDirectory>${project.build.directory}/test-analysis</generatedTestSourcesDirectory>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${error-prone.off}</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -418,30 +387,6 @@
           <!-- -Dtest=Some in a build of several modules. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <!-- The sources of test-analysis: the compiler cannot read exclusions from a file. -->
-          <execution>
-            <id>checked-tests</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>false</skip>
-              <target>
-                <delete dir="${project.build.directory}/checked-tests"/>
-                <copy todir="${project.build.directory}/checked-tests">
-                  <fileset dir="${project.build.testSourceDirectory}" erroronmissingdir="false"
-                           excludesfile="${maven.multiModuleProjectDirectory}/.mvn/analysis/unchecked-tests.txt"/>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
@@ -545,13 +490,78 @@
   </build>
 
   <profiles>
-    <!-- The tests that take minutes: many seeds, other JVMs, browsers. -->
+    <!-- What takes minutes: Error Prone and NullAway, many seeds, other JVMs, browsers, the commands of all pages. -->
     <profile>
       <id>proofs</id>
       <properties>
         <excluded.tests/>
         <seeds.percent>100</seeds.percent>
       </properties>
+      <modules>
+        <module>.mvn/analysis</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <!-- Error Prone for tests, except those in .mvn/analysis/unchecked-tests.txt. That list only shrinks. -->
+              <execution>
+                <id>test-analysis</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.build.directory}/checked-tests</compileSourceRoot>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/test-analysis</outputDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/test-analysis</generatedTestSourcesDirectory>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>--should-stop=ifNoError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne ${error-prone.off}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${error-prone.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <!-- The sources of test-analysis: the compiler cannot read exclusions from a file. -->
+              <execution>
+                <id>checked-tests</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <target>
+                    <delete dir="${project.build.directory}/checked-tests"/>
+                    <copy todir="${project.build.directory}/checked-tests">
+                      <fileset dir="${project.build.testSourceDirectory}" erroronmissingdir="false"
+                               excludesfile="${maven.multiModuleProjectDirectory}/.mvn/analysis/unchecked-tests.txt"/>
+                    </copy>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- -Dbitcoin.data=FOLDER: the tests of the main network run, and the program contains its first blocks. -->
     <profile>

@@ -203,7 +203,7 @@
                   </includes>
                 </filter>
                 <filter>
-                  <artifact>org.apache.commons:*</artifact>
+                  <artifact>org.apache.commons:commons-math3</artifact>
                   <includes>
                     <include>**</include>
                   </includes>

@@ -17,7 +17,7 @@
   <description>Checks the sources of all modules with Error Prone.</description>
 
   <dependencies>
-    <!-- So this module is built beside "scenarios", while that compiles the simulator for browsers on one processor. -->
+    <!-- So this module is built beside "scenarios". -->
     <dependency>
       <groupId>dsim</groupId>
       <artifactId>algorithms</artifactId>
@@ -52,7 +52,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <!--
-            Error Prone and NullAway take most of a compilation, so they run in `mvn verify` only, as a second one of all
+            Error Prone and NullAway take most of a compilation, so they run with -Pproofs only, as a second one of all
             modules that stops before it writes classes. Without classes Maven never finds it up to date. The
             goal is testCompile because compile would replace the module's jar by this output directory.
           -->

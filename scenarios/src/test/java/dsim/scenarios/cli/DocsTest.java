@@ -77,8 +77,14 @@ class DocsTest {
                 .toList();
     }
 
+    @Test
+    void beginWithCommandsThatWork() throws IOException {
+        showCommandsThatWork(Page.read(ROOT.resolve("README.md")));
+    }
+
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag("proof")
     void showCommandsThatWork(Page page) throws IOException {
         if (page.text().contains("dsim new python")) {
             PythonLab.assumePython();
