@@ -75,7 +75,8 @@ public record RunSummary(
             metrics.put(name, measured.value().getAsDouble());
         }
         if (!measured.isCurve()) { // runs have different points
-            measured.parts().forEach((part, value) -> metrics.put(name + "." + part, value));
+            // A sweep keeps all its summaries, so they share their names.
+            measured.parts().forEach((part, value) -> metrics.put((name + "." + part).intern(), value));
         }
     }
 

@@ -45,6 +45,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** Builds the report of a sweep. The same result gives the same report. */
@@ -81,13 +82,12 @@ public final class SweepReport {
         static Point of(SweepPoint point, ImmutableList<RunSummary> runs) {
             Set<String> names = new HashSet<>();
             runs.forEach(run -> names.addAll(run.metrics().keySet()));
-            Map<String, double[]> values = Maps.toMap(
-                    names,
-                    name -> runs.stream()
-                            .map(run -> run.value(name))
-                            .filter(OptionalDouble::isPresent)
-                            .mapToDouble(OptionalDouble::getAsDouble)
-                            .toArray());
+            Map<String, DoubleStream.Builder> columns = Maps.toMap(names, name -> DoubleStream.builder());
+            for (RunSummary run : runs) {
+                columns.forEach((name, column) -> run.value(name).ifPresent(column));
+            }
+            Map<String, double[]> values = ImmutableMap.copyOf(
+                    Maps.transformValues(columns, column -> column.build().toArray()));
             return new Point(
                     point, runs, ImmutableSortedMap.copyOf(Maps.filterValues(values, column -> column.length > 0)));
         }
