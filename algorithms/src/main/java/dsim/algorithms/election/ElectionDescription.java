@@ -70,7 +70,8 @@ public final class ElectionDescription {
                 .metric(PERIODS.metric(
                         "election.count",
                         Unit.COUNT,
-                        "periods without a leader, how many ended in agreement; elections of single nodes in them",
+                        "periods without a leader; its parts count those that ended in agreement, and the elections"
+                                + " that nodes began",
                         LeaderlessPeriods::count));
     }
 

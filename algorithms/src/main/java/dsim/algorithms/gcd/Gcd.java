@@ -50,7 +50,7 @@ public final class Gcd implements AlgorithmProvider {
                 .narrator(GcdNarration.OfServer::new)
                 .serve(
                         "gcd",
-                        "Runs a Group Coordinator Daemon (labs 1 and 2), with members on request",
+                        "Runs a Group Coordinator Daemon, with members on request",
                         mode -> mode.port(config -> PORT)
                                 .sampleRequest(config ->
                                         sample(config.format(), config.format().join()))
@@ -73,7 +73,7 @@ public final class Gcd implements AlgorithmProvider {
                 .narrator(GcdNarration.SENTENCES)
                 .serve(
                         "member",
-                        "Runs a group member that answers greetings (lab 1)",
+                        "Runs a group member that answers greetings",
                         mode -> mode.sampleRequest(config ->
                                         sample(config.format(), config.format().hello()))
                                 .alias("slow", "answers-after")
@@ -99,7 +99,7 @@ public final class Gcd implements AlgorithmProvider {
                 .narrator(GcdNarration.SENTENCES)
                 .live(
                         "gcd",
-                        "Asks a Group Coordinator Daemon for the members and greets them all (lab 1)",
+                        "Asks a Group Coordinator Daemon for the members and greets them all",
                         mode -> mode.options(LiveClient.Options.class)
                                 .scenario(LiveClient.Options::scenario)
                                 .observer(request ->
@@ -132,7 +132,7 @@ public final class Gcd implements AlgorithmProvider {
                         "election.duration")
                 .live(
                         "bully",
-                        "Joins a group at its Group Coordinator Daemon and takes part in elections (lab 2)",
+                        "Joins a group at its Group Coordinator Daemon and takes part in elections",
                         mode -> mode.options(LiveBully.Options.class)
                                 .scenario(LiveBully.Options::scenario)
                                 .byDefault("inform-latecomers", "true")

@@ -29,10 +29,12 @@ import picocli.CommandLine.Parameters;
 /** {@code bench}: measures the speed of the kernel and of commands relative to a baseline. */
 @Command(
         name = "bench",
-        description =
-                "Compares the kernel with a plain PriorityQueue of event objects (hold, phold, flood, timers, stream,"
-                        + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage"
-                        + " with JGraphT's Bellman-Ford.",
+        description = {
+            "Measures dsim's own speed and memory.",
+            "It compares the kernel with a plain PriorityQueue of event objects (hold, phold, flood, timers, stream,"
+                + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage with"
+                + " JGraphT's Bellman-Ford."
+        },
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
 

@@ -7,8 +7,10 @@ import picocli.CommandLine.Command;
 /** {@code completion}: prints the completion script for a shell. */
 @Command(
         name = "completion",
-        description =
-                "Prints a script that makes bash and zsh complete commands and options: source <(dsim completion).",
+        description = {
+            "Prints a script that completes commands in bash and zsh.",
+            "Load it with: source <(dsim completion)"
+        },
         mixinStandardHelpOptions = true)
 final class CompletionCommand implements Runnable {
 

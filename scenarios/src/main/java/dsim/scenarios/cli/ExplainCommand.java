@@ -27,7 +27,10 @@ import picocli.CommandLine.Parameters;
 /** {@code explain}: describes a name that scenarios can use. */
 @Command(
         name = "explain",
-        description = "Explains a scenario, algorithm, fault, check, metric, parameter, role or action by an example.",
+        description = {
+            "Explains a word of a scenario or a report.",
+            "The word names a scenario, algorithm, fault, check, metric, parameter, role or action."
+        },
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
 

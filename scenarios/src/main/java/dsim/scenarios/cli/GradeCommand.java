@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grade}: hunts the folder of each student with the same seeds. */
 @Command(
         name = "grade",
-        description = "Hunts the programs of each student with the same seeds. This runs their code.",
+        description = {"Runs each student's programs with the same seeds.", "This runs their code with your rights."},
         mixinStandardHelpOptions = true)
 final class GradeCommand implements Callable<Integer> {
 

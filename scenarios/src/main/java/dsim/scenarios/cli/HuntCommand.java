@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 /** {@code hunt}: searches for a seed with which a scenario fails, and shrinks the scenario. */
 @Command(
         name = "hunt",
-        description = "Runs a scenario with many seeds until a check fails, and shrinks the failure.",
+        description = "Tries many seeds, and shrinks the first failure.",
         mixinStandardHelpOptions = true)
 final class HuntCommand implements Callable<Integer> {
 

@@ -30,7 +30,10 @@ import picocli.CommandLine.Parameters;
 /** {@code list}: lists scenarios, algorithms and the other names that scenarios can use. */
 @Command(
         name = "list",
-        description = "Lists scenarios, algorithms, faults, checks, metrics, or the parameters of an algorithm.",
+        description = {
+            "Lists scenarios, algorithms, faults, checks or metrics.",
+            "It also lists the parameters of an algorithm."
+        },
         mixinStandardHelpOptions = true)
 final class ListCommand implements Callable<Integer> {
 

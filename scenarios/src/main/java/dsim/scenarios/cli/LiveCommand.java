@@ -24,7 +24,7 @@ final class LiveCommand {
                         new Subcommands().with("run", () -> new LiveRunCommand(console)))
                 .group(
                         words,
-                        "Runs clients and peers on real sockets, with each other or with other programs.",
+                        "Runs clients and peers on real sockets, with other programs.",
                         "name an algorithm, or 'run'. For example:",
                         console.call().with("live", "run", "bully-leader-crash"));
     }

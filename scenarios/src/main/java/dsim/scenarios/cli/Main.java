@@ -134,7 +134,7 @@ public final class Main {
                                 .with("library", () -> new NewLibraryCommand(console))
                                 .group(
                                         behind,
-                                        "Creates a project for an algorithm of your own, in Java or Python.",
+                                        "Creates a project of your own, in Java or Python.",
                                         "what should be created? For example:",
                                         console.call().with("new", "algorithm", "broadcast")))
                 .with("list", () -> new ListCommand(console))
@@ -147,7 +147,9 @@ public final class Main {
                     .flatMap(provider -> provider.tools().stream())
                     .forEach(tool -> commands.with(tool.word(), behind -> ToolCommand.of(console, tool)));
         }
-        CommandLine line = commands.below(new Main(), words).addSubcommand(new HelpCommand());
+        CommandLine help = new CommandLine(new HelpCommand());
+        help.getCommandSpec().usageMessage().header("Shows the options of a command.");
+        CommandLine line = commands.below(new Main(), words).addSubcommand(help);
         line.getCommandSpec()
                 .addOption(OptionSpec.builder(AlgorithmJars.OPTION)
                         .paramLabel("JAR")

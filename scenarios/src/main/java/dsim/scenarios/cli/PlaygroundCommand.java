@@ -24,7 +24,10 @@ import picocli.CommandLine.Option;
 /** {@code playground}: writes all shipped scenarios into a page that runs them. */
 @Command(
         name = "playground",
-        description = "Writes an HTML page that runs and changes all shipped scenarios, in a browser without Java.",
+        description = {
+            "Writes a page that runs the shipped scenarios in a browser.",
+            "The page lets you change them, and needs no Java."
+        },
         mixinStandardHelpOptions = true)
 final class PlaygroundCommand implements Callable<Integer> {
 

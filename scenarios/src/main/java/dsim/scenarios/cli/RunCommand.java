@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
 /** {@code run}: runs a scenario once. */
 @Command(
         name = "run",
-        description = "Runs a scenario once and reports what happened, which checks passed and what it cost.",
+        description = "Runs a scenario once, and reports its checks and costs.",
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
 

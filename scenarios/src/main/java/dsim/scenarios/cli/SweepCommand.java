@@ -58,7 +58,7 @@ import picocli.CommandLine.Option;
 /** {@code sweep}: runs a scenario with many seeds at every point of a grid. */
 @Command(
         name = "sweep",
-        description = "Runs a scenario with many seeds at each point of a grid, and reports means with intervals.",
+        description = "Reports means over many seeds, at each point of a grid.",
         mixinStandardHelpOptions = true)
 final class SweepCommand implements Callable<Integer> {
 
@@ -98,8 +98,8 @@ final class SweepCommand implements Callable<Integer> {
             names = "--until-width",
             paramLabel = "METRIC=W",
             description =
-                    "Stops at a point, after at least 10 runs, once the 95 %% interval of the metric's mean is within ± W: a"
-                            + " number, or a share such as 5%%. --seeds is the maximum (default: 1..1000).")
+                    "Stops at a point, after at least 10 runs, once the 95 %% interval of the metric's mean is within"
+                            + " ± W: a number, or a share such as 5%%. --seeds is the maximum (default: 1..1000).")
     private Optional<String> untilWidth = Optional.empty();
 
     @Option(names = "--until", paramLabel = "TIME", description = "Stops each run at this virtual time.")
