@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
 /** {@code diff}: compares two runs, event by event. */
 @Command(
         name = "diff",
-        description = "Compares two runs: their first different event, checks and metrics.",
+        description = "Compares the events, checks and metrics of two runs.",
         mixinStandardHelpOptions = true)
 final class DiffCommand implements Callable<Integer> {
 
@@ -162,6 +162,7 @@ final class DiffCommand implements Callable<Integer> {
         String summary = isSame
                 ? "all events are the same"
                 : "the digests differ; run again by this version, both have the same events";
+        Answer answer = Answer.of(verdicts(a, b), changedMetrics(a, b));
         if (!isSame && !a.result().digest().equals(b.result().digest())) {
             Checkpoints.Span span =
                     a.result().marks().firstDifference(b.result().marks());
@@ -173,24 +174,26 @@ final class DiffCommand implements Callable<Integer> {
             }
             long index = Math.max(0, span.after() - BEFORE) + at + 1;
             summary = "the first different event is event " + Numbers.grouped(index);
-            sections.add(events("eventsOfA", a, inA, at), events("eventsOfB", b, inB, at));
+            sections.add(events("eventsOfA", a, inA, at, AFTER), events("eventsOfB", b, inB, at, AFTER));
+            answer = answer.showing(fewEvents(a, inA, at), fewEvents(b, inB, at));
             sections.add(diagram(a, inA, at), diagram(b, inB, at));
         }
-        ImmutableList<Section> all = sections.build();
-        Stream<Section> evidence =
-                Stream.concat(Stream.of(all.get(0)), all.stream().filter(Listing.class::isInstance));
-        sections.add(Answer.of(isSame ? "" : differences(a, b)).showing(evidence.toArray(Section[]::new)));
+        sections.add(answer);
         return Document.of(
                 a.title() + "; " + b.title(), isSame ? Status.PASS : Status.DIVERGED, summary, sections.build());
     }
 
-    private static String differences(Side a, Side b) {
-        Object verdict = a.results().get(Results.Key.of(Results.VERDICT));
-        return (verdict.equals(b.results().get(Results.Key.of(Results.VERDICT)))
-                        ? "Both runs have the same verdict"
-                        : "The runs have different verdicts")
-                + ", and they differ in " + Numbers.counted(metrics(a, b).rows().size(), "value")
-                + " of their metrics.";
+    private static String verdicts(Side a, Side b) {
+        Object ofA = a.results().get(Results.Key.of(Results.VERDICT));
+        Object ofB = b.results().get(Results.Key.of(Results.VERDICT));
+        return ofA.equals(ofB)
+                ? "The verdict of both runs is " + ofA + "."
+                : "The verdict of A is " + ofA + ", and that of B is " + ofB + ".";
+    }
+
+    private static String changedMetrics(Side a, Side b) {
+        int count = metrics(a, b).rows().size();
+        return count == 0 ? "No metric differs." : "They differ in " + Numbers.counted(count, "metric") + ".";
     }
 
     private static String words(TraceEvent event) {
@@ -244,11 +247,17 @@ final class DiffCommand implements Callable<Integer> {
                 : Value.NONE;
     }
 
-    private static Listing events(String key, Side side, ImmutableList<TraceEvent> events, int at) {
+    private static Listing events(String key, Side side, ImmutableList<TraceEvent> events, int at, int after) {
         List<String> lines = events.stream()
                 .map(event -> EventText.columns(event, side.diagram().messageOf(event)))
                 .toList();
-        return new Listing(key, "Events of " + side.title(), ReplayReport.around(lines, at, AFTER, "event"));
+        return new Listing(key, "Events of " + side.title(), ReplayReport.around(lines, at, after, "event"));
+    }
+
+    /** For the short form: the different event, the one before it, and the one after it. */
+    private static Listing fewEvents(Side side, ImmutableList<TraceEvent> events, int at) {
+        int from = Math.max(0, at - 1);
+        return events("", side, events.subList(from, events.size()), at - from, 2);
     }
 
     private static SpaceTime diagram(Side side, ImmutableList<TraceEvent> events, int at) {

@@ -1,6 +1,7 @@
 package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -41,13 +42,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
                 .words("", "why", GradeReport::why)
                 .with(Column.below("", "observed"), Mark::reason)
                 .build());
-        if (!marks.isEmpty() && marks.stream().allMatch(mark -> mark.kind() == Mark.Kind.MISSING_FILE)) {
-            sections.add(new Paragraphs(
-                    "notes",
-                    "Notes",
-                    ImmutableList.of("Every folder lacks a file. If that program is yours, give its group the key"
-                            + " 'folder: .'")));
-        }
+        sections.add(answer(marks));
         return new Document(
                 "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
                 passed == marks.size() ? Status.PASS : Status.FAIL,
@@ -58,6 +53,23 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
                 ImmutableList.copyOf(sections),
                 Optional.of(data(marks)),
                 ImmutableList.of());
+    }
+
+    /** The short form lists only the students who failed. */
+    private static Answer answer(List<Mark> marks) {
+        List<Mark> failed = marks.stream().filter(mark -> !mark.hasPassed()).toList();
+        boolean isLackedByAll =
+                !marks.isEmpty() && marks.stream().allMatch(mark -> mark.kind() == Mark.Kind.MISSING_FILE);
+        return Answer.of(
+                        "A student passes if no check fails with any of the seeds.",
+                        isLackedByAll
+                                ? "Every folder lacks a file. If that program is yours, give its group the key"
+                                        + " 'folder: .'."
+                                : "")
+                .showing(Table.of("", "Students who failed", failed)
+                        .words("", "student", mark -> mark.submission().student())
+                        .words("", "why", GradeReport::why)
+                        .build());
     }
 
     private static String why(Mark mark) {

@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Numbers;
@@ -70,8 +71,25 @@ public final class JournalReport {
                 "Journal of " + Numbers.counted(runs.size(), "run") + " by " + journal.origin(),
                 Status.INCONCLUSIVE,
                 "not repeated: a journal does not contain its scenario; 'sweep' runs it again",
-                ImmutableList.of(table),
+                ImmutableList.of(table, answer(runs)),
                 Optional.of(metrics.build()),
                 ImmutableList.of());
+    }
+
+    private static Answer answer(List<RunSummary> runs) {
+        List<RunSummary> others =
+                runs.stream().filter(run -> run.outcome() != Status.PASS).toList();
+        return Answer.of("In the journal, " + Numbers.grouped(runs.size() - others.size()) + " of "
+                        + Numbers.counted(runs.size(), "run") + " passed.")
+                .showing(Table.of("", "Runs that did not pass", others)
+                        .words("", "seed", run -> RunReport.seed(run.seed()))
+                        .words("", "verdict", RunSummary::outcome)
+                        .words(
+                                "",
+                                "failed checks",
+                                run -> run.failed().stream()
+                                        .map(failure -> failure.check())
+                                        .collect(Collectors.joining(", ")))
+                        .build());
     }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Status;
@@ -126,10 +127,22 @@ public final class Submissions {
                 counts.count(Status.PASS) + " of " + records.size() + " records accepted"
                         + (missing.isEmpty() ? "" : ", " + missing.size() + " missing")
                         + (unverifiable == 0 ? "" : ", " + unverifiable + " not verifiable by this version"),
-                ImmutableList.of(table(
-                        "", rows, names, status -> status == Status.INCONCLUSIVE ? "open" : status == Status.PASS)),
+                ImmutableList.of(table("", rows, names, Submissions::shown), answer(rows, names)),
                 Optional.of(table("records", rows, names, status -> status == Status.PASS)),
                 ImmutableList.of());
+    }
+
+    private static Object shown(Status status) {
+        return status == Status.INCONCLUSIVE ? "open" : status == Status.PASS;
+    }
+
+    /** The short form lists only the records that need the teacher's attention. */
+    private static Answer answer(List<Row> rows, Optional<SeedOwners> names) {
+        List<Row> remarked = rows.stream()
+                .filter(row -> !row.finding().equals(Finding.ACCEPTED))
+                .toList();
+        return Answer.of("A record is accepted if it is a run of this scenario, replays as identical, and passes.")
+                .showing(table("", remarked, names, Submissions::shown));
     }
 
     private static Table table(
