@@ -162,8 +162,19 @@ final class LiveDetector implements LiveObserver {
                         reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
                 found.build(),
                 steps.build(),
-                Answer.of().showing(found.build(), Facts.of("", "", warning())),
+                Answer.of().showing(gains(), Facts.of("", "", warning())),
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
+    }
+
+    /** For the short form: one line for each opportunity. */
+    private Table gains() {
+        return Table.of("", "Opportunities", opportunities)
+                .with(Column.numbers("", "found", "s"), each -> new Value.Time(each.atNanos))
+                .words("", "cycle", each -> each.cycle.route())
+                .with(
+                        Column.numbers("", "gain", "%"),
+                        each -> Value.of(100 * (each.cycle.factor().doubleValue() - 1), 4))
+                .build();
     }
 
     private Facts.Fact warning() {

@@ -9,7 +9,9 @@ import dsim.algorithms.clocks.ClockObservation.MasterDisconnected;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.algorithms.clocks.ClockObservation.Suspicion;
 import dsim.algorithms.clocks.TimeFormat.Dialect;
+import dsim.document.Answer;
 import dsim.document.Facts;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Value;
@@ -153,7 +155,15 @@ final class LiveClock implements LiveObserver {
         if (!notes.isEmpty()) {
             sections.add(new Paragraphs("notes", "notes", ImmutableList.copyOf(notes)));
         }
-        return sections.build();
+        ImmutableList<Section> all = sections.build();
+        return sections.add(Answer.of(correction.map(LiveClock::sentence).orElse(""))
+                        .showing(all.toArray(Section[]::new)))
+                .build();
+    }
+
+    private static String sentence(Duration correction) {
+        return "The last correction would set this clock " + (correction.isNegative() ? "back" : "forward") + " by "
+                + Numbers.fixed(correction.abs().toNanos() / NANOS, 6) + "\u00a0s; the machine's clock is unchanged.";
     }
 
     private static Value seconds(Duration duration) {

@@ -1,6 +1,7 @@
 package dsim.algorithms.gcd;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
@@ -12,6 +13,8 @@ import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.gcd.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
+import dsim.document.Answer;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
@@ -36,10 +39,15 @@ final class LiveBully implements LiveObserver {
     static final String ANY_IDENTITY = "{days: 1..365, su-id: 1000000..9999999}";
 
     private static final Duration GCD_WITHIN = Duration.ofSeconds(5);
+    private static final String NONE = "none";
 
     private final Address gcd;
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
+
+    /** The members of this run that have led, by their identities. */
+    private final Map<String, String> ownLeaders = new LinkedHashMap<>();
+
     private final Multiset<String> sent = LinkedHashMultiset.create();
     private final Multiset<String> received = LinkedHashMultiset.create();
     private boolean isDone;
@@ -147,10 +155,11 @@ final class LiveBully implements LiveObserver {
             failure = Optional.empty();
         } else if (event.subject() instanceof BecameLeader leads) {
             leaders.put(node, leads.self().toString());
+            ownLeaders.put(leads.self().toString(), node + " of this run");
         } else if (event.subject() instanceof AcceptedLeader follows) {
             leaders.put(node, follows.leader().toString());
         } else if (event.subject() instanceof ElectionObservation) {
-            leaders.put(node, "none");
+            leaders.put(node, NONE);
         } else if (failure.isPresent() && event.subject() instanceof GcdRefused refused) {
             failure = Optional.of(LiveClient.refusal(gcd, refused));
             isDone = true;
@@ -172,15 +181,29 @@ final class LiveBully implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(
-                Table.of("leaders", "Leader at the end", leaders.entrySet())
-                        .words("member", "member", Map.Entry::getKey)
-                        .words("leader", "leader", Map.Entry::getValue)
-                        .build(),
-                Table.of("electionMessages", "Election messages", GroupMessage.COUNTED.values())
-                        .words("type", "type", type -> type)
-                        .numbers("sent", "sent", sent::count)
-                        .numbers("received", "received", received::count)
-                        .build());
+        Table ofMembers = Table.of("leaders", "Leader at the end", leaders.entrySet())
+                .words("member", "member", Map.Entry::getKey)
+                .words("leader", "leader", Map.Entry::getValue)
+                .build();
+        Table messages = Table.of("electionMessages", "Election messages", GroupMessage.COUNTED.values())
+                .words("type", "type", type -> type)
+                .numbers("sent", "sent", sent::count)
+                .numbers("received", "received", received::count)
+                .build();
+        String cost = "This run has sent " + Numbers.counted(sent.size(), "election message") + " and received "
+                + Numbers.grouped(received.size()) + ".";
+        return ImmutableList.of(ofMembers, messages, Answer.of(outcome(), cost).showing(messages));
+    }
+
+    private String outcome() {
+        ImmutableSet<String> followed = ImmutableSet.copyOf(leaders.values());
+        if (followed.size() > 1) {
+            return "At the end, the members of this run disagree on the leader: " + String.join(", ", followed) + ".";
+        }
+        String leader = followed.stream().findFirst().orElse(NONE);
+        return leader.equals(NONE)
+                ? "At the end, no member of this run knows a leader."
+                : "At the end, the leader is " + leader + ", which is "
+                        + ownLeaders.getOrDefault(leader, "a member of another program") + ".";
     }
 }

@@ -9,7 +9,9 @@ import dsim.algorithms.gcd.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
 import dsim.algorithms.gcd.GcdObservation.MemberAnswered;
 import dsim.algorithms.gcd.GcdObservation.MemberUnreachable;
+import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
@@ -31,6 +33,7 @@ final class LiveClient implements LiveObserver {
     private final Table.Builder members =
             Table.titled("members", "Members", Column.words("member", "member"), Column.below("answer", "answer"));
     private Optional<String> failure;
+    private int answered;
     private boolean isDone;
 
     LiveClient(Address gcd) {
@@ -44,6 +47,7 @@ final class LiveClient implements LiveObserver {
             failure = Optional.empty();
         } else if (event.subject() instanceof MemberAnswered greeted) {
             members.row(greeted.member(), greeted.answer());
+            answered++;
         } else if (event.subject() instanceof MemberUnreachable silent) {
             members.row(silent.member(), silent.why());
         } else if (event.subject() instanceof GcdUnreachable none) {
@@ -89,6 +93,10 @@ final class LiveClient implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(members.build());
+        Table table = members.build();
+        return ImmutableList.of(
+                table,
+                Answer.of("The GCD lists " + Numbers.counted(table.rows().size(), "member") + ", and the client gets "
+                        + Numbers.counted(answered, "answer") + "."));
     }
 }

@@ -7,10 +7,12 @@ import dsim.check.ClientRequest;
 import dsim.check.Requests;
 import dsim.check.Verdict;
 import dsim.document.Answer;
+import dsim.document.Column;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
 import dsim.document.Section;
+import dsim.document.Table;
 import dsim.reports.print.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +26,7 @@ final class RunAnswer {
 
     private static final int MOMENTS_MAX = 8;
     private static final int FAILURES_MAX = 3;
+    private static final int CHECKS_MAX = 3;
     private static final int TYPES_MAX = 3;
     private static final int METRICS_MAX = 4;
 
@@ -46,17 +49,29 @@ final class RunAnswer {
         evidence.add(moments()).addAll(own.evidence());
         sentences.addAll(story.successions()).addAll(own.sentences());
         if (own.sentences().isEmpty()) {
-            evidence.add(metrics());
+            evidence.add(metrics(), passedChecks());
             sentences.add(messages());
         }
         if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
-        result.verdicts().stream()
+        return new Answer(sentences.addAll(failures()).build(), evidence.build());
+    }
+
+    /**
+     * The answer of a live command, with the failures of the run. The command knows of the nodes in other processes, so what the
+     * run has seen of roles and messages would mislead.
+     */
+    Answer only(Answer ofCommand) {
+        return Answer.in(List.of(ofCommand, new Answer(failures(), ImmutableList.of())));
+    }
+
+    private ImmutableList<String> failures() {
+        return result.verdicts().stream()
                 .filter(verdict -> !verdict.holds())
                 .limit(FAILURES_MAX)
-                .forEach(verdict -> sentences.add(failure(verdict)));
-        return new Answer(sentences.build(), evidence.build());
+                .map(this::failure)
+                .collect(ImmutableList.toImmutableList());
     }
 
     /** Of a long story, its beginning and its end. */
@@ -85,9 +100,20 @@ final class RunAnswer {
         return new Facts("", "", facts.build());
     }
 
+    /** What the first checks have observed. Failed ones get a sentence instead. */
+    private Table passedChecks() {
+        int room = story.moments().size() > MOMENTS_MAX / 2 ? 0 : CHECKS_MAX;
+        List<Verdict> passed =
+                result.verdicts().stream().filter(Verdict::holds).limit(room).toList();
+        return Table.of("", "", passed)
+                .words("", "passed check", Verdict::name)
+                .with(Column.below("", "observed"), RunReport::explanation)
+                .build();
+    }
+
     private boolean hasValue(MetricDefinition metric) {
         Measured measured = result.metrics().get(metric.name());
-        return measured != null && measured.samples() > 0 && measured.value().isPresent();
+        return measured != null && measured.samples() > 0 && measured.value().orElse(0) != 0;
     }
 
     private String value(MetricDefinition metric) {

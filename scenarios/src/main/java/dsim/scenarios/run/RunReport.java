@@ -190,6 +190,10 @@ public final class RunReport {
         if (unreachable.isPresent()) {
             return Answer.of();
         }
+        Answer ofCommand = Answer.in(sections);
+        if (world != World.SIMULATED && !ofCommand.sentences().isEmpty()) {
+            return new RunAnswer(result).only(ofCommand);
+        }
         Answer answer = new RunAnswer(result).with(Answer.in(Iterables.concat(result.sections(), sections)));
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer

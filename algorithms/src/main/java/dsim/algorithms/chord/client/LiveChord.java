@@ -10,6 +10,7 @@ import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Progress;
 import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -82,9 +83,25 @@ public final class LiveChord implements LiveObserver {
                         isMissing
                                 ? "there is no value for this key"
                                 : progress.keys() == 0 ? "the table has no rows" : "done",
-                        sections(),
+                        ImmutableList.<Section>builder()
+                                .addAll(sections())
+                                .add(shortAnswer())
+                                .build(),
                         Optional.empty(),
                         ImmutableList.of()));
+    }
+
+    private Answer shortAnswer() {
+        if (progress.keys() != 1) {
+            return Answer.of("The ring has answered for " + Numbers.counted(progress.keys(), "key") + ".");
+        }
+        return answer.flatMap(one -> one.answer()
+                        .owner()
+                        .map(owner -> Answer.of("The key belongs to " + owner.address()
+                                        + ", which the lookup found after "
+                                        + Numbers.counted(one.answer().path().size(), "hop") + ".")
+                                .showing(value(one.answer()))))
+                .orElseGet(Answer::of);
     }
 
     @Override

@@ -1,10 +1,14 @@
 package dsim.algorithms.chord.client;
 
+import com.google.common.collect.ImmutableList;
 import dsim.algorithm.LiveObserver;
+import dsim.algorithms.chord.metrics.ChordNarration;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
+import dsim.document.Answer;
+import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
@@ -13,6 +17,7 @@ public final class LiveMember implements LiveObserver {
 
     private final ChordConfig config;
     private Optional<String> failure = Optional.empty();
+    private Optional<Linked> latest = Optional.empty();
     private boolean hasJoined;
 
     public LiveMember(ChordConfig config) {
@@ -21,6 +26,9 @@ public final class LiveMember implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
+        if (event.subject() instanceof Linked links) {
+            latest = Optional.of(links);
+        }
         if (event.subject() instanceof Unreachable unreachable) {
             failure = Optional.of(unreachable.reason());
         } else if (event.subject() instanceof ChordObservation.Joined) {
@@ -29,6 +37,13 @@ public final class LiveMember implements LiveObserver {
             hasJoined |= links.successors().stream()
                     .anyMatch(next -> !next.address().equals(links.self().address()));
         }
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        return ImmutableList.of(
+                Answer.of(latest.map(links -> "At the end, " + ChordNarration.linked("the node", links) + ".")
+                        .orElse("")));
     }
 
     @Override

@@ -45,7 +45,8 @@ public final class ChordNarration {
 
     private ChordNarration() {}
 
-    private static String linked(String node, Linked linked) {
+    /** The neighbours of a node, as a clause. */
+    public static String linked(String node, Linked linked) {
         boolean isAlone = linked.predecessor().isEmpty() && linked.successors().equals(List.of(linked.self()));
         return node + " (" + linked.self() + ") "
                 + (isAlone
