@@ -29,6 +29,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         FeedMessage.class,
                         (group, context) -> new ArbitrageDetector(group.config(), context))
                 .summary("subscribes to a price feed and reports each profitable cycle of exchanges")
+                .example("nodes: {feed: {run: pricefeed}, detector: {run: arbitrage}}")
                 .transport(config -> FeedWire.ofSubscriber(config.layout()))
                 .check("nothing-found", "no cycle has been reported", run -> ArbitrageChecks.nothingFound())
                 .check(
@@ -49,6 +50,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         "share of reported cycles that contain a planted quote",
                         PlantedTruth::precision))
                 .answer(Arbitrage::answer)
+                .report("cycles-by-group", CyclesByGroup::new)
                 .metric(PLANTED.metric(
                         "arbitrage.recall",
                         RATIO,
@@ -98,7 +100,7 @@ public final class Arbitrage implements AlgorithmProvider {
         if (found == 0) {
             return "There is no profitable cycle in " + Numbers.counted(quotes, "valid quote") + ".";
         }
-        return "The detector finds " + Numbers.counted(found, "profitable cycle") + " in "
+        return "The search finds " + Numbers.counted(found, "profitable cycle") + " in "
                 + Numbers.counted(quotes, "valid quote")
                 + (recall.isPresent()
                         ? ", among them " + Numbers.fixed(100 * recall.getAsDouble(), 0)

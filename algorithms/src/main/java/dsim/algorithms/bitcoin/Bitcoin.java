@@ -17,6 +17,7 @@ import dsim.algorithms.bitcoin.client.ClientConfig;
 import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
 import dsim.algorithms.bitcoin.metrics.BlockSpread;
 import dsim.algorithms.bitcoin.metrics.Fetches;
+import dsim.algorithms.bitcoin.metrics.SpreadAnswer;
 import dsim.algorithms.bitcoin.peer.BitcoinPeer;
 import dsim.algorithms.bitcoin.peer.PeerConfig;
 import dsim.algorithms.bitcoin.peer.ServeOptions;
@@ -34,6 +35,7 @@ import dsim.trace.TraceEvent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
@@ -73,6 +75,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         Fetches::duration))
                 .metric(FETCHES.metric(
                         "peers.failed", COUNT, "peers that did not deliver the block, by reason", Fetches::failures))
+                .answer(Bitcoin::answer)
                 .narrator(BitcoinNarration.SENTENCES)
                 .live(
                         "bitcoin",
@@ -117,7 +120,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .metric(spread("blocks.relayed", "blocks accepted as new tip from another node", BlockSpread::relayed))
                 .metric(spread(
                         "hops", "longest path of a block, from the first node that accepted it", BlockSpread::hopsMax))
-                .answer(Bitcoin::answer)
+                .reportOfAggregates("bitcoin-spread", run -> new SpreadAnswer(run.of(SPREAD)))
                 .metric(spread(
                         "tampered.spread",
                         "nodes that ever had a tampered block as tip",
@@ -155,14 +158,11 @@ public final class Bitcoin implements AlgorithmProvider {
     }
 
     private static String answer(Function<String, Measurement> metric) {
-        long spread = (long) metric.apply("tampered.spread").value().orElse(0);
-        long tips = (long) metric.apply("best-blocks").value().orElse(0);
-        return (spread == 0
-                        ? "No node accepts a tampered block"
-                        : "A tampered block is accepted by " + Numbers.counted(spread, "node"))
-                + ". At the end, "
-                + (tips == 1
-                        ? "all nodes have the same best block."
-                        : "the nodes have " + tips + " different best blocks.");
+        OptionalDouble seconds = metric.apply("fetch.duration").value();
+        long failed = (long) metric.apply("peers.failed").value().orElse(0);
+        return (seconds.isEmpty()
+                        ? "No client gets its block"
+                        : "Fetching a block takes " + Numbers.significant(seconds.getAsDouble(), 3) + "\u00a0s")
+                + (failed == 0 ? "." : ", after " + Numbers.counted(failed, "failed attempt") + ".");
     }
 }

@@ -172,10 +172,15 @@ public final class Clocks implements AlgorithmProvider {
         OptionalDouble skew = metric.apply("clock.skew").value();
         return skew.isEmpty()
                 ? ""
-                : "After their first corrections, the clocks differ by at most "
-                        + Numbers.significant(skew.getAsDouble(), 4) + "\u00a0ms. At the end, they are up to "
-                        + Numbers.significant(
-                                metric.apply("clock.offset").value().orElse(0), 4)
-                        + "\u00a0ms off the true time.";
+                : "After their first corrections, the clocks differ by at most " + time(skew.getAsDouble())
+                        + ". At the end, they are up to "
+                        + time(metric.apply("clock.offset").value().orElse(0))
+                        + " off the true time.";
+    }
+
+    private static String time(double millis) {
+        return millis < 1000
+                ? Numbers.significant(millis, 4) + "\u00a0ms"
+                : Numbers.significant(millis / 1000, 4) + "\u00a0s";
     }
 }

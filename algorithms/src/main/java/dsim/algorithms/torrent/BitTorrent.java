@@ -28,8 +28,6 @@ import dsim.algorithms.torrent.swarm.SwarmPeer;
 import dsim.algorithms.torrent.swarm.Tracker;
 import dsim.algorithms.torrent.swarm.TrackerConfig;
 import dsim.algorithms.torrent.wire.TorrentTransport;
-import dsim.check.Measurement;
-import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;
@@ -140,7 +138,6 @@ public final class BitTorrent implements AlgorithmProvider {
                         nodes + "-within-bandwidth",
                         "none of the " + nodes + " has the file earlier than the bandwidths allow",
                         run -> new LowerBound(distribution.apply(run)))
-                .answer(BitTorrent::answer)
                 .metric(DOWNLOADS.metric(
                         "distribution.time",
                         SECONDS,
@@ -159,21 +156,5 @@ public final class BitTorrent implements AlgorithmProvider {
                 .metric(DOWNLOADS.metric(
                         "downloads.completed", COUNT, "nodes that have received the file", Downloads::completed))
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
-    }
-
-    private static String answer(Function<String, Measurement> metric) {
-        Measurement time = metric.apply("download.time");
-        if (time.value().isEmpty()) {
-            return "";
-        }
-        double slowdown = metric.apply("download.slowdown").value().orElse(Double.NaN);
-        return "The file reaches "
-                + Numbers.counted(
-                        (long) metric.apply("downloads.completed").value().orElse(0), "node")
-                + ". A download takes " + Numbers.grouped(time.value().getAsDouble(), 1) + "\u00a0s on average"
-                + (Double.isNaN(slowdown)
-                        ? "."
-                        : "; nodes that upload nothing need " + Numbers.fixed(slowdown, 1)
-                                + " times as long as the others.");
     }
 }

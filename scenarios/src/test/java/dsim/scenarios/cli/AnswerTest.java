@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command ends with its answer, and its short form fits a terminal. */
@@ -32,7 +36,9 @@ class AnswerTest {
                 "run bully-storm-then-calm",
                 "run gossip-classroom",
                 "run raft-leader-crash",
-                "run arbitrage-calm-feed",
+                "run arbitrage-skewed-clocks",
+                "run gcd-greetings",
+                "diff bully-leader-crash --change network.loss=20%",
                 "sweep bully-leader-crash --seeds 1..3",
                 "measure elections --sizes 4,8",
                 "measure alpha --sizes 4,21 --seeds 1..2 --bootstrap 0",
@@ -68,6 +74,68 @@ class AnswerTest {
         for (String form : List.of("--brief", "--details", "--json")) {
             Shell.in(directory).run("run", "bully-leader-crash", form).assertSays(ExitCode.OK, answer);
         }
+    }
+
+    /** What each scenario gives as expected, in the words of its answer. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        chord-original-loses-ring    | At the end, emma has no live successor: it has lost the ring.
+        chord-corrected-keeps-ring   | At the end, the members form one ring.
+        chord-partition              | At the end, there are 2 separate rings.
+        bitcoin-peers-fail           | after 3 failed attempts.
+        bitcoin-tampered-unvalidated | all nodes have the same best block, and its chain is tampered.
+        torrent-free-riders          | In group free, the file reaches 5 of 5 nodes
+        arbitrage-skewed-clocks      | fast 0
+        uppercase-two-clients        | worst case 2040 ms after the start
+        """)
+    void answersTheQuestionOfAScenario(String scenario, String answer) {
+        String text = brief("run " + scenario, 100).replaceAll("\\s+", " ");
+
+        assertTrue(text.contains(answer), text);
+    }
+
+    @Test
+    void listsOnlyTheRecordsThatNeedAttention() {
+        Shell shell = Shell.in(directory);
+        shell.run("run", "bully-leader-crash", "--seed", "1", "--out", "ada");
+        shell.run("run", "ring-leader-crash", "--out", "bob");
+
+        String text = brief("replay ada bob --against bully-leader-crash", 80);
+
+        assertTrue(text.contains("a record of ring-leader-crash") && !text.contains("ada"), text);
+        assertTrue(text.contains("1 of 2 records accepted"), text);
+    }
+
+    @Test
+    void sumsUpAJournal() throws IOException {
+        Shell.in(directory).run("sweep", "bully-leader-crash", "--seeds", "1..30");
+
+        try (Stream<Path> journals = Files.list(directory.resolve("dsim-sweeps"))) {
+            String text =
+                    brief("replay " + directory.relativize(journals.findFirst().orElseThrow()), 80);
+
+            assertTrue(
+                    text.contains("In the journal, 30 of 30 runs passed.")
+                            && text.lines().count() < 24,
+                    text);
+        }
+    }
+
+    @Test
+    void describesEachCommandInOneLine() {
+        List<String> commands = Shell.in(directory)
+                .with("COLUMNS", "80")
+                .run("--help")
+                .out()
+                .lines()
+                .dropWhile(line -> !line.equals("Commands:"))
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
+
+        assertTrue(commands.size() > 10, commands.toString());
+        assertEquals(
+                List.of(),
+                commands.stream().filter(line -> line.startsWith("   ")).toList());
     }
 
     @Test

@@ -96,6 +96,11 @@ public final class BlockSpread implements TraceSink {
         }
     }
 
+    /** Whether a client has submitted a tampered block. */
+    boolean hasTamperedBlocks() {
+        return !tampered.isEmpty();
+    }
+
     /** How often a node accepted a block as new tip from another node. */
     public long relayed() {
         return relayed;

@@ -80,9 +80,13 @@ public final class RingCheck implements Condition {
 
     /** {@code one-ring}: there is one cycle, and every member lies on it or leads to it. */
     public static Optional<String> oneRing(RingView ring) {
+        return oneRing(ring, Peer::toString);
+    }
+
+    static Optional<String> oneRing(RingView ring, Function<Peer, String> name) {
         Cycles cycles = Cycles.of(ring);
         return cycles.lost().isPresent()
-                ? Optional.of(cycles.lost().get() + " has no live successor: it has lost the ring")
+                ? Optional.of(name.apply(cycles.lost().get()) + " has no live successor: it has lost the ring")
                 : cycles.count() == 1
                         ? Optional.empty()
                         : Optional.of("there are " + cycles.count() + " separate rings");

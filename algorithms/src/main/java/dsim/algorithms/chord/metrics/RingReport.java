@@ -8,6 +8,7 @@ import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.ReportObserver;
+import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.RingDiagram;
 import dsim.document.RingDiagram.Link;
@@ -91,7 +92,22 @@ public final class RingReport implements ReportObserver {
                 Facts.fact("asked", shown.hops()),
                 Facts.fact("asked with the owner", shown.hopsWithOwner()),
                 Facts.fact("timeouts", shown.timeouts()))));
-        return sections.build();
+        return sections.add(Answer.of(state(), lookup.map(this::way).orElse("")))
+                .build();
+    }
+
+    /** Empty for a live ring with members in other processes. */
+    private String state() {
+        boolean isComplete = ring.members().stream()
+                .flatMap(member -> member.successors().stream())
+                .allMatch(ring::isObserved);
+        return isComplete
+                ? "At the end, " + RingCheck.oneRing(ring, this::name).orElse("the members form one ring") + "."
+                : "";
+    }
+
+    private String way(LookedUp longest) {
+        return "The longest lookup goes " + names(route(longest), " → ") + ".";
     }
 
     /** The members that a lookup passes, from the one that wants to know the owner to the owner. */

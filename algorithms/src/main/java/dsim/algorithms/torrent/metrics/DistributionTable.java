@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithms.torrent.metrics.Distribution.Party;
 import dsim.algorithms.torrent.metrics.Downloads.Member;
 import dsim.check.ReportObserver;
+import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -45,7 +47,7 @@ public final class DistributionTable implements ReportObserver {
                 .mapToLong(member -> member.completedAt)
                 .max()
                 .orElse(0);
-        return ImmutableList.of(Table.of(nodes, "Distribution of the file to the " + nodes, distribution.parties())
+        Table table = Table.of(nodes, "Distribution of the file to the " + nodes, distribution.parties())
                 .words("group", "group", Party::name)
                 .numbers("nodes", "nodes", party -> party.nodes().size())
                 .numbers(
@@ -70,7 +72,22 @@ public final class DistributionTable implements ReportObserver {
                                                 downloads.members(party.nodes()).size()),
                                 1))
                 .with(Column.numbers("uplinkUse", "uplinks used", "%"), party -> uplinkUse(party, end))
-                .build());
+                .build();
+        return ImmutableList.of(
+                table,
+                Answer.of(distribution.parties().stream()
+                        .filter(party -> !party.hasFile())
+                        .map(this::sentence)
+                        .toArray(String[]::new)));
+    }
+
+    private String sentence(Party party) {
+        DoubleSummaryStatistics times = times(party);
+        return "In group " + party.name() + ", the file reaches " + Numbers.grouped(times.getCount()) + " of "
+                + Numbers.counted(party.nodes().size(), "node")
+                + (times.getCount() == 0
+                        ? "."
+                        : ", in " + Numbers.grouped(times.getAverage(), 1) + "\u00a0s on average.");
     }
 
     private DoubleSummaryStatistics times(Party party) {

@@ -1,0 +1,42 @@
+package dsim.algorithms.bitcoin.metrics;
+
+import com.google.common.collect.ImmutableList;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.trace.TraceEvent;
+
+/** Says how far tampered blocks have spread, and whether the nodes agree at the end. */
+public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
+
+    @Override
+    public void on(TraceEvent event) {
+        // the aggregate receives the events
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        return ImmutableList.of(Answer.of(tampering(), agreement()));
+    }
+
+    private String tampering() {
+        if (!spread.hasTamperedBlocks()) {
+            return "";
+        }
+        int nodes = spread.everTampered().size();
+        return nodes == 0
+                ? "No node accepts a tampered block."
+                : "A tampered block is accepted by " + Numbers.counted(nodes, "node") + ".";
+    }
+
+    private String agreement() {
+        return switch (spread.tipCount()) {
+            case 0 -> ""; // no node has accepted a block
+            case 1 ->
+                "At the end, all nodes have the same best block"
+                        + (spread.tampered().isEmpty() ? "." : ", and its chain is tampered.");
+            default -> "At the end, the nodes have " + spread.tipCount() + " different best blocks.";
+        };
+    }
+}
