@@ -13,6 +13,7 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.InputFile;
+import dsim.scenarios.cli.option.Remedies;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.StudentList;
 import dsim.scenarios.cli.record.JournalReport;
@@ -103,9 +104,8 @@ final class ReplayCommand implements Callable<Integer> {
         }
         Path given = all.get(0);
         Path file = RecordedRun.file(console, given);
-        if (file.toString().matches(".*\\.ya?ml")) {
-            throw new UsageException("'" + given + "' is a scenario, not a record: use 'run'");
-        } else if (!given.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file))) {
+        Remedies.refuseScenario(console, given.toString(), file);
+        if (!given.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file))) {
             return replay(given, given);
         }
         Path folder = Files.createTempDirectory("dsim-replay"); // a pipe can be read only once
@@ -141,6 +141,7 @@ final class ReplayCommand implements Callable<Integer> {
                     ? new RecordingReplay(console, files).replay(file)
                     : replay(RecordedRun.read(console, record, consent));
         } catch (BrokenRecordException e) {
+            Remedies.refuseOtherKinds(console, given.toString(), file);
             throw new UsageException("'" + given + "' cannot be replayed: " + e.getMessage());
         }
     }

@@ -65,12 +65,29 @@ class SlipsTest {
         "measure gossip, dsim measure alpha",
         "run lab.py, dsim new python lab",
         "run Lab.java, dsim new algorithm broadcast",
-        "run report.json, dsim list"
+        "run report.json, dsim list",
+        "replay report.json, dsim list",
+        "replay lab.py, dsim new python lab",
+        "replay bully-leader-crash, dsim run bully-leader-crash",
+        "run seven, dsim replay seven",
+        "run lab, dsim run lab/first.yaml",
+        "bully-leader-crash --seed 7, dsim run bully-leader-crash --seed 7",
+        "live raft-leader-crash, dsim live run raft-leader-crash",
+        "live bully localhost 23600 --nodes 2, dsim live bully localhost:23600 --nodes 2",
+        "run bully-leader-crash --seeds 1..10, dsim sweep bully-leader-crash --seeds 1..10",
+        "run bully-leader-crash --json out.json, dsim run bully-leader-crash --json > out.json",
+        "measure bully, dsim measure elections",
+        "measure degrees.csv, dsim measure powerlaw degrees.csv",
+        "measure alpha degrees.csv, dsim measure powerlaw degrees.csv",
+        "new java echo, dsim new algorithm echo"
     })
     void answersWithACommand(String slip, String remedy) throws IOException {
         Files.writeString(directory.resolve("lab.py"), "import socket\n");
         Files.writeString(directory.resolve("Lab.java"), "class Lab {}\n");
         Files.writeString(directory.resolve("report.json"), "{\n  \"title\": \"a run\"\n}\n");
+        Files.writeString(directory.resolve("degrees.csv"), "1\n2\n");
+        Files.writeString(Files.createDirectory(directory.resolve("lab")).resolve("first.yaml"), SCENARIO);
+        Files.writeString(Files.createDirectory(directory.resolve("seven")).resolve("run.json"), "{}");
 
         Shell.Said said = run(slip);
 

@@ -7,6 +7,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RecordFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,18 +21,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Recognizes the wrong kind of thing on a command line, and finds a command that works. */
-final class Remedies {
+public final class Remedies {
 
     private static final int BEGINNING = 200;
+    private static final int SCENARIOS_MAX = 5;
 
     private Remedies() {}
 
     /**
-     * Refuses a program or a report that is given as a scenario.
+     * Refuses a program or a report that is given as a scenario or a record.
      *
      * @throws UsageException if the file is one
      */
-    static void refuseOtherKinds(Console console, String name, Path file) {
+    public static void refuseOtherKinds(Console console, String name, Path file) {
         if (name.endsWith(".py")) {
             throw refusal(
                     console,
@@ -57,9 +59,47 @@ final class Remedies {
             throw refusal(
                     console,
                     "'" + name
-                            + "' is a report, not a scenario. The command that repeats its run is in it, under"
-                            + " \"next\" or \"Reproduce\". This lists the shipped scenarios:",
+                            + "' is a report, not a scenario or a record. The command that repeats its run is in it,"
+                            + " under \"next\" or \"Reproduce\". This lists the shipped scenarios:",
                     "list");
+        }
+    }
+
+    /**
+     * The refusal of a directory that is given as a scenario.
+     *
+     * @param scenarios the names of the scenario files in it
+     */
+    static UsageException ofDirectory(Console console, String name, Path directory, List<String> scenarios) {
+        String sentence = "'" + name + "' is a directory: expected a scenario file";
+        if (Files.exists(directory.resolve(RecordFolder.RUN))) {
+            return refusal(console, sentence + ". This replays the record in it:", "replay", name);
+        } else if (scenarios.isEmpty()) {
+            return new UsageException(sentence);
+        }
+        return new UsageException(
+                sentence + ". These commands run the ones in it:",
+                scenarios.stream()
+                        .limit(SCENARIOS_MAX)
+                        .map(file -> console.call()
+                                .with("run", Path.of(name, file).toString())
+                                .toString())
+                        .collect(ImmutableList.toImmutableList()));
+    }
+
+    /**
+     * Refuses a scenario that is given as a record.
+     *
+     * @throws UsageException if the name is that of a scenario
+     */
+    public static void refuseScenario(Console console, String name, Path file) {
+        if (file.toString().matches(".*\\.ya?ml")
+                || !Files.exists(file) && console.algorithms().scenarios().has(name)) {
+            throw refusal(
+                    console,
+                    "'" + name + "' is a scenario, not a record. This runs it and leaves a record:",
+                    "run",
+                    name);
         }
     }
 

@@ -103,7 +103,7 @@ public final class ScenarioSource {
             ResourceLoader pipe = ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes));
             return InputFile.parsed(nameOrFile, () -> reader.read(STDIN, pipe, overrides));
         } else if (Files.isDirectory(file)) {
-            throw new UsageException("'" + nameOrFile + "' is a directory: expected a scenario file");
+            throw Remedies.ofDirectory(console, nameOrFile, file, scenariosIn(file));
         } else if (!Files.isRegularFile(file)) {
             throw new UsageException(missing(nameOrFile, file));
         } else if (isRecording(file)) {
@@ -138,9 +138,10 @@ public final class ScenarioSource {
     /** The scenario files in the directory of a missing file, for suggestions. */
     private static ImmutableList<String> beside(Path file) {
         Path folder = file.toAbsolutePath().getParent();
-        if (folder == null || !Files.isDirectory(folder)) {
-            return ImmutableList.of();
-        }
+        return folder == null ? ImmutableList.of() : scenariosIn(folder);
+    }
+
+    private static ImmutableList<String> scenariosIn(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(each -> String.valueOf(each.getFileName()))
                     .filter(name -> name.matches(".*\\.ya?ml"))

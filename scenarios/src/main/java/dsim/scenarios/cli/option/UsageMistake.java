@@ -8,7 +8,6 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Suggestions;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +39,7 @@ public final class UsageMistake implements IParameterExceptionHandler {
                 ? unmatched(command, unmatched.getUnmatched().get(0))
                 : sentence(command, String.valueOf(mistake.getMessage()).replaceAll("\\R", " "));
         Optional<String> remedy = mistake instanceof UnmatchedArgumentException unmatched
-                ? remedy(command, unmatched.getUnmatched())
+                ? new MeantCommand(console, command, unmatched.getUnmatched()).find()
                 : Optional.empty();
         if (remedy.isPresent()) {
             return console.refuse(
@@ -49,34 +48,6 @@ public final class UsageMistake implements IParameterExceptionHandler {
         int exitCode = console.refuse(sentence);
         console.err().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return exitCode;
-    }
-
-    /** A command for the study whose description has a word, or for an option that is a value of the scenario, such as {@code --nodes 10}. */
-    private Optional<String> remedy(CommandLine command, List<String> words) {
-        String first = words.get(0);
-        List<String> arguments = console.inputs().arguments();
-        if (command.getCommandName().equals("measure")) {
-            return command.getSubcommands().entrySet().stream()
-                    .filter(study -> String.join(
-                                    " ",
-                                    study.getValue()
-                                            .getCommandSpec()
-                                            .usageMessage()
-                                            .description())
-                            .toLowerCase(Locale.ROOT)
-                            .contains(first))
-                    .findFirst()
-                    .map(study -> console.call().with("measure", study.getKey()).toString());
-        } else if (!first.startsWith("--")
-                || arguments.size() < 2
-                || command.getCommandSpec().findOption("--set") == null) {
-            return Optional.empty();
-        }
-        List<String> wrong = words.subList(0, first.contains("=") ? 1 : Math.min(2, words.size()));
-        String[] setting = String.join("=", wrong).substring(2).split("=", 2);
-        return setting.length < 2
-                ? Optional.empty()
-                : Remedies.setting(console, arguments.get(1), setting[0], setting[1], wrong);
     }
 
     /** The error message. That of the command {@code help} has its own format. */
@@ -92,6 +63,7 @@ public final class UsageMistake implements IParameterExceptionHandler {
         } else if (command.getCommandName().matches("live|serve")) {
             return "unknown command '" + word + "'"
                     + ofOtherSide(command, word)
+                            .or(() -> beginningWith(command, word))
                             .orElseGet(
                                     () -> meant(word, command.getSubcommands().keySet()));
         } else if (ALGORITHMS.contains(command.getCommandName())) {
@@ -116,6 +88,16 @@ public final class UsageMistake implements IParameterExceptionHandler {
         return Suggestions.to(word, known)
                 .map(nearest -> ". Did you mean '" + nearest + "'?")
                 .orElseGet(() -> known.stream().collect(Collectors.joining(", ", ". Available: ", "")));
+    }
+
+    /** The advice for {@code live gossip}, which has several commands. */
+    private static Optional<String> beginningWith(CommandLine command, String word) {
+        List<String> names = command.getSubcommands().keySet().stream()
+                .filter(name -> name.startsWith(word + "-"))
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(". Did you mean '" + String.join("' or '", names) + "'?");
     }
 
     /** The advice for a server that was asked of {@code live}, or a client that was asked of {@code serve}. */
