@@ -111,6 +111,21 @@ class PythonIsolationIT {
         lab.run(ALONE + "expect: [{finally: {prints: ready}}]").assertSays(0, "out.log");
     }
 
+    /** Linux is no oracle here: the second thread may block there while it has the lock of the interpreter. */
+    @Test
+    void letsTwoThreadsWaitAtOneConnectionToADatabase() throws IOException {
+        lab.write("a.py", """
+            import sqlite3
+            holder, shared = (sqlite3.connect('a.db', isolation_level=None, check_same_thread=False) for _ in range(2))
+            holder.executescript('create table t(x); begin immediate')
+            for _ in range(2): threading.Thread(target=shared.execute, args=['insert into t values (1)']).start()
+            time.sleep(1); holder.execute('commit'); time.sleep(1)
+            print('rows', *holder.execute('select count(*) from t').fetchone())
+            """);
+
+        lab.run(ALONE).assertSays(0, "rows 2");
+    }
+
     @Test
     void givesADatabaseTheTimeOfItsLastChange() throws IOException {
         lab.write("a.py", """

@@ -31,12 +31,9 @@ with open("log") as first, open("log") as second:
 
 holder = sqlite3.Connection("one.db", isolation_level=None, check_same_thread=False)
 holder.executescript("pragma journal_mode=wal; create table t(x); begin immediate")
-shared = sqlite3.connect("file:one.db", timeout=30, uri=True, isolation_level=None, check_same_thread=False)
-writers = [threading.Thread(target=shared.execute, args=["insert into t values (1)"]) for _ in range(2)]
-for thread in (*writers, threading.Timer(0.05, holder.execute, ["commit"])):
-    thread.start()
-for thread in writers:
-    thread.join()
-shared.executescript("vacuum into 'two.db'; attach 'two.db' as two")
-print(shared.execute("select count(*), abs(strftime('%s') - ?) < 60 from two.t", [time.time()]).fetchall())
+waiter = sqlite3.connect("file:one.db", timeout=30, uri=True, isolation_level=None)
+threading.Timer(0.05, holder.execute, ["commit"]).start()
+waiter.execute("insert into t values (1)")
+waiter.executescript("vacuum into 'two.db'; attach 'two.db' as two")
+print(waiter.execute("select count(*), abs(strftime('%s') - ?) < 60 from two.t", [time.time()]).fetchall())
 print(os.path.exists("two.db"))

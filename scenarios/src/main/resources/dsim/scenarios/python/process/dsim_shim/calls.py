@@ -44,8 +44,8 @@ TABLE = {
             ftruncate getegid geteuid getgid getgrouplist getgroups getresgid getresuid getuid isatty lseek major
             makedev memfd_create minor nice posix_fadvise posix_fallocate pread preadv putenv pwrite pwritev
             register_at_fork sched_get_priority_max sched_get_priority_min sched_param stat_result statvfs_result
-            strerror sysconf tcgetpgrp terminal_size times_result ttyname umask uname_result unsetenv waitid_result
-            waitstatus_to_exitcode statx_result""",
+            statx_result strerror sysconf tcgetpgrp terminal_size times_result ttyname umask uname_result unsetenv
+            waitid_result waitstatus_to_exitcode""",
         refused="""
             chflags chroot closerange eventfd eventfd_read eventfd_write execv execve fchdir forkpty grantpt initgroups
             lchflags login_tty mkfifo mknod openpty pidfd_open posix_openpt posix_spawn posix_spawnp ptsname removexattr

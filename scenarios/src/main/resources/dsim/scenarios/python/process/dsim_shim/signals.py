@@ -16,6 +16,7 @@ from . import endpoints, processes, relatives, reports, scheduler, threads
 from .patching import replace
 
 _STOPPING = (signal.SIGSTOP, signal.SIGTSTP)
+_UNCATCHABLE = {signal.SIGKILL, signal.SIGSTOP}
 _HARMLESS = (signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIGWINCH)
 
 _handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGPIPE: signal.SIG_IGN}
@@ -30,18 +31,22 @@ _alarm_interval = 0.0
 _wakeup_descriptor = -1
 
 
+def _checked(number: int) -> int:
+    if not 0 < operator.index(number) < signal.NSIG:
+        raise ValueError("signal number out of range")
+    return number
+
+
 def _getsignal(number: int) -> Any:
-    return _handlers.get(number, signal.SIG_DFL)
+    return _handlers.get(_checked(number), signal.SIG_DFL)
 
 
 def _signal(number: int, handler: object) -> Any:
     if scheduler.current is not scheduler.main:
         raise ValueError("signal only works in main thread of the main interpreter")
-    if not 0 < operator.index(number) < signal.NSIG:
-        raise ValueError("signal number out of range")
     if not (callable(handler) or handler in (signal.SIG_DFL, signal.SIG_IGN)):
         raise TypeError("signal handler must be signal.SIG_IGN, signal.SIG_DFL, or a callable object")
-    if number in (signal.SIGKILL, signal.SIGSTOP):
+    if number in _UNCATCHABLE:
         raise endpoints.error(errno.EINVAL)
     previous, _handlers[number] = _getsignal(number), handler
     processes.table[os.getpid()].ignores_children = _getsignal(signal.SIGCHLD) == signal.SIG_IGN
@@ -108,7 +113,7 @@ def _named(numbers: set[int]) -> set[int]:
 
 
 def _pthread_sigmask(how: int, numbers: Iterable[int]) -> set[int]:
-    previous, given = _masks.get(scheduler.current, set()), set(numbers) - {signal.SIGKILL, signal.SIGSTOP}
+    previous, given = _masks.get(scheduler.current, set()), set(map(_checked, numbers)) - _UNCATCHABLE
     masks = {signal.SIG_BLOCK: previous | given, signal.SIG_UNBLOCK: previous - given, signal.SIG_SETMASK: given}
     if how not in masks:
         raise endpoints.error(errno.EINVAL)
@@ -147,8 +152,6 @@ def _setitimer(which: int, seconds: float, interval: float = 0.0) -> tuple[float
 
 
 def _interrupt_main(number: int = signal.SIGINT) -> None:
-    if not 0 < number < signal.NSIG:
-        raise ValueError("signal number out of range")
     if callable(_getsignal(number)):
         _raise(number)
 
