@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -175,6 +176,7 @@ class SimTestTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
+    @Tag("proof")
     void printsACommandThatShrinksTheFailure(@TempDir Path directory) throws Exception {
         String command = failure("hasABug").replaceFirst("(?s).*\nshrink: ([^\n]*).*", "$1");
 

@@ -13,6 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.special.Erf;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -108,6 +109,7 @@ class MeanIntervalTest {
     }
 
     @Test
+    @Tag("proof")
     void coversTheMeanWhereASweepStops() {
         Random random = new Random(1);
         for (Law law : laws().subList(0, 7)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.random.Rng;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PowerLawTest {
@@ -14,6 +15,7 @@ class PowerLawTest {
      * the degrees begin, it is far from the exponent of their tail.
      */
     @Test
+    @Tag("proof")
     void hasTheExpectedBiasForSmallDegrees() {
         DegreeLaw barabasi = Degrees.preferential(2, 0);
         DegreeLaw halfWay = Degrees.preferential(2, -1);

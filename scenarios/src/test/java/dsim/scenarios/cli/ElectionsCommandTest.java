@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -83,6 +84,7 @@ class ElectionsCommandTest {
     }
 
     @Test
+    @Tag("proof")
     void writesTheSameFilesForAnyNumberOfJobs() throws IOException {
         String one = measure("--sizes", "4,16,20,30", "--jobs", "1", "--html", "one.html")
                 .out();

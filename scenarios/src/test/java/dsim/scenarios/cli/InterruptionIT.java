@@ -11,17 +11,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("proof")
 class InterruptionIT {
 
     /** More virtual time than anybody waits for. */
     private static final String ENDLESS = """
-            stop: {at: 100000h, max-events: 1000000000000}
-            nodes: {p: {run: bully, count: 9}}
-            expect: [{always: lower-never-leads}]
-            """;
+        stop: {at: 100000h, max-events: 1000000000000}
+        nodes: {p: {run: bully, count: 9}}
+        expect: [{always: lower-never-leads}]
+        """;
 
     @TempDir
     private Path directory;

@@ -10,10 +10,12 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes tell others an address at which these can reach them. */
+@Tag("proof")
 class ListenAddressesIT {
     @TempDir
     private Path directory = Path.of("");

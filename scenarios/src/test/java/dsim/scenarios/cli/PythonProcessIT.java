@@ -149,6 +149,7 @@ class PythonProcessIT {
         import _io; _io.FileIO('x', 'w')                 | 2 | writing x without open()
         import _signal; _signal.raise_signal(9)          | 2 | was killed or has crashed
         """)
+    @Tag("proof")
     void reportsTroubleWithItsPlace(String program, int exitCode, String message) throws IOException {
         lab.write("a.py", program);
 
@@ -200,6 +201,7 @@ class PythonProcessIT {
     }
 
     @Test
+    @Tag("proof")
     void endsWhenDsimIsKilled() throws Exception {
         lab.write("a.py", "os.fork() and os.wait(); print('looping\\n' * 9999); any(iter(int, 1))");
         lab.write("s.yaml", "stop: {at: 9s}\n" + ALONE);

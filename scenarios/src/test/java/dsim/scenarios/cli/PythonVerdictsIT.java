@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What checks, {@code hunt} and {@code grade} say about correct and faulty programs. */
+@Tag("proof")
 class PythonVerdictsIT {
 
     private PythonLab lab;

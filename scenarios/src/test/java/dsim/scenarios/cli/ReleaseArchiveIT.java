@@ -63,6 +63,7 @@ class ReleaseArchiveIT {
     }
 
     @Test
+    @Tag("proof")
     void loadsItsClassesFromAnArchiveAfterAMove() throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("target/dsim.classlist")), "the build has left out the list of classes");
 
@@ -104,6 +105,7 @@ class ReleaseArchiveIT {
     }
 
     @Test
+    @Tag("proof")
     void givesNewProjectsTheSources() throws IOException, InterruptedException {
         String out = sh("dsim new library; dsim new algorithm my-own; find . -name '*-sources.jar'");
 
@@ -114,6 +116,7 @@ class ReleaseArchiveIT {
 
     /** Both jars leave out the classes of libraries that seem unused. */
     @Test
+    @Tag("proof")
     void hasTheLibrariesForSignaturesSocketsAndFiles() throws IOException, InterruptedException {
         String guava = Stream.of(System.getProperty("java.class.path").split(":", -1))
                 .filter(jar -> jar.contains("/com/google/guava/"))

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class ServeGcdIT {
     }
 
     @Test
+    @Tag("proof")
     void answersDespiteThousandsOfIdleConnections() throws Exception {
         Process process = gcd();
         List<Socket> idle = new ArrayList<>();

@@ -12,6 +12,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SpaceTimeRecorderTest {
@@ -84,6 +85,7 @@ class SpaceTimeRecorderTest {
     }
 
     @Test
+    @Tag("proof")
     void keepsAllEventsAroundTheFirstFailure() {
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated();
         pings(recorder);
@@ -92,9 +94,8 @@ class SpaceTimeRecorderTest {
 
         assertTrue(
                 diagram.caption()
-                        .matches(
-                                "The run sent 1,250,000 messages\\. The diagram shows all of them from 1\\.(79|80).* s to"
-                                        + " 2\\.(19|20).* s, and elsewhere an even sample, 1 in 2\\."),
+                        .matches("The run sent 1,250,000 messages\\. The diagram shows all of them from 1\\.(79|80).* s"
+                                + " to 2\\.(19|20).* s, and elsewhere an even sample, 1 in 2\\."),
                 diagram.caption());
     }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -142,15 +143,16 @@ class TableReadersTest {
 
     /** Fuzzing: {@code -Dfuzz.texts=N} tries more. */
     @Test
+    @Tag("proof")
     void readsOrRefusesAnyText() {
         List<String> pieces = Splitter.on('|')
                 .splitToList("\n"
-                        + "|\n"
-                        + "|\n"
-                        + "|\r"
-                        + "|,|,|,|;|\t|"
-                        + " |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|"
-                        + "  |---|[|]|->|\0|\ufffe|\uffff|😀");
+                                 + "|\n"
+                                 + "|\n"
+                                 + "|\r"
+                                 + "|,|,|,|;|\t|"
+                                 + " |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|"
+                                 + "  |---|[|]|->|\0|\ufffe|\uffff|😀");
         List<Function<String, Object>> readers = List.of(
                 text -> new NumberSample(
                                 NumberColumns.find(text, Optional.empty(), text.length() % 2 == 0, Optional.empty()),
