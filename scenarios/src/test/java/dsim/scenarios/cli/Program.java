@@ -135,6 +135,16 @@ final class Program implements AutoCloseable {
         line(Pattern.compile(".*" + Pattern.quote(text) + ".*"));
     }
 
+    /** Waits until it prints a line that begins with a text, and returns the rest of the line. */
+    String printsAfter(String text) throws IOException {
+        return line(Pattern.compile(Pattern.quote(text) + "(.*)")).group(1);
+    }
+
+    void typeEnter() throws IOException {
+        process.getOutputStream().write('\n');
+        process.getOutputStream().flush();
+    }
+
     private Matcher line(Pattern wanted) throws IOException {
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             read.append(line).append('\n');

@@ -140,7 +140,7 @@ class PythonProcessIT {
         threading.Thread(target=lambda: 1 / 0).start()   | 1 | ZeroDivisionError: division by zero at a.py:2
         print(                                           | 1 | a raised SyntaxError
         socket.gethostbyname('lab.example')              | 1 | add 'host: lab.example'
-        while True: threading.Timer(9, print).start()    | 1 | more than 2000 threads
+        while True: threading.Timer(9, print).start(); time.sleep(0.001) | 1 | more than 2000 threads
         os.system('true')                                | 2 | a: a.py:2: os.system('true') is not supported
         while True: os.fork() or time.sleep(99)          | 1 | more than 100 processes
         import multiprocessing as m; m.Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2

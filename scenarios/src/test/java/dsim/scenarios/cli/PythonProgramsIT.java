@@ -34,7 +34,16 @@ class PythonProgramsIT {
     void serveTime(String dialect) throws IOException {
         try (Program server = python("clocks.py", "cristian-server", dialect)) {
             Shell.Said said = Shell.in(directory)
-                    .run("live", "cristian", "127.0.0.1:" + server.port(), "--dialect", dialect, "--zone", "local");
+                    .run(
+                            "live",
+                            "cristian",
+                            "127.0.0.1:" + server.port(),
+                            "--dialect",
+                            dialect,
+                            "--zone",
+                            "local",
+                            "--answer-within",
+                            Running.PATIENCE);
 
             assertEquals(ExitCode.OK, said.exitCode(), said.err());
             assertTrue(said.out().matches("(?s).*would be corrected by +-?0\\.[0-9]{6} s.*"), said.out());
@@ -54,8 +63,8 @@ class PythonProgramsIT {
     void failAsAMasterWithAWrongSign() throws IOException, InterruptedException {
         try (Program master = python("clocks.py", "berkeley-master", "report");
                 Program slave =
-                        dsim("live", "berkeley", "127.0.0.1:" + master.port(), "--offset=-40s", "--every", "100ms")) {
-            master.prints("slave is behind by 40");
+                        dsim("live", "berkeley", "127.0.0.1:" + master.port(), "--offset=-40min", "--every", "100ms")) {
+            master.prints("slave is behind by 40 min");
             slave.prints("subtracts the average where it should add it");
 
             master.kill();
@@ -69,18 +78,19 @@ class PythonProgramsIT {
     void synchronizeTheirSlaves() throws IOException {
         try (Program master = python("clocks.py", "berkeley-master", "ask");
                 Program slave =
-                        dsim("live", "berkeley", "127.0.0.1:" + master.port(), "--offset=-40s", "--dialect", "ask")) {
-            master.prints("slave is ahead by -40");
-            slave.prints("corrects its clock by +20.000000 s");
-            master.prints("slave is ahead by -20");
+                        dsim("live", "berkeley", "127.0.0.1:" + master.port(), "--offset=-40min", "--dialect", "ask")) {
+            master.prints("slave is ahead by -40 min");
+            slave.prints("corrects its clock by +" + master.printsAfter("correction: ") + ".000000 s");
+            master.typeEnter();
+            master.prints("slave is ahead by -20 min");
         }
     }
 
     @Test
     void failAsASlaveThatIgnoresCorrections() throws IOException {
         try (Program master = dsim("serve", "berkeley", "--port", "0", "--every", "1s");
-                Program slave = python("clocks.py", "berkeley-slave", "report", master.port(), "10")) {
-            slave.prints("told to add -5");
+                Program slave = python("clocks.py", "berkeley-slave", "report", master.port(), "600")) {
+            slave.prints("told to add -5 min");
             master.prints("does not apply the corrections");
         }
     }
@@ -88,8 +98,8 @@ class PythonProgramsIT {
     @Test
     void areSynchronizedByTheirMaster() throws IOException {
         try (Program master = dsim("serve", "berkeley", "--port", "0", "--every", "500ms", "--dialect", "ask");
-                Program slave = python("clocks.py", "berkeley-slave", "ask", master.port(), "10")) {
-            slave.prints("told to add -5");
+                Program slave = python("clocks.py", "berkeley-slave", "ask", master.port(), "600")) {
+            slave.prints("told to add -5 min");
         }
     }
 
@@ -130,7 +140,15 @@ class PythonProgramsIT {
     void serveCapitals(String transport) throws IOException {
         try (Program server = python("uppercase.py", "server", transport)) {
             Shell.Said said = Shell.in(directory)
-                    .run("live", "uppercase", "127.0.0.1:" + server.port(), "straße ǆ", "--transport", transport);
+                    .run(
+                            "live",
+                            "uppercase",
+                            "127.0.0.1:" + server.port(),
+                            "straße ǆ",
+                            "--transport",
+                            transport,
+                            "--answer-within",
+                            Running.PATIENCE);
 
             assertEquals(ExitCode.OK, said.exitCode(), said.err());
             assertTrue(said.out().contains("STRASSE Ǆ"), said.out());

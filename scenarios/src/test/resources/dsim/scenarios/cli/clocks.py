@@ -2,11 +2,15 @@
 
 cristian-server text|epoch        cristian-client text|epoch PORT
 berkeley-master report|ask        berkeley-slave report|ask PORT OFFSET_SECONDS
+
+The protocols have no framing, so a busy machine may deliver two messages at once; the last one counts. The Berkeley programs print
+offsets in minutes, which no delay changes. A master that asks begins its next round when a line is typed.
 """
-import datetime, socket, sys, threading, time
+import datetime, re, socket, sys, threading, time
 
 program, dialect = sys.argv[1:3]
 PAUSE = 0.3  # 5 s in the labs
+TIME = r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d{6})?"
 
 
 def say(*words):
@@ -15,6 +19,10 @@ def say(*words):
 
 def now(offset=0.0):
     return datetime.datetime.now() + datetime.timedelta(seconds=offset)
+
+
+def last_time(text):
+    return datetime.datetime.fromisoformat(re.findall(TIME, text)[-1])
 
 
 def listener():
@@ -40,14 +48,17 @@ def cristian_server():
 
 
 def cristian_client():
-    connection = connected()
-    asked = time.perf_counter()
-    if dialect == "epoch":
-        connection.sendall(str(time.time()).encode())
-    text = connection.recv(1024).decode()
-    half = (time.perf_counter() - asked) / 2
-    server = datetime.datetime.fromisoformat(text) if dialect == "text" else datetime.datetime.fromtimestamp(float(text))
-    say("server is ahead by", round((server - now()).total_seconds() + half))
+    """Discards the answers whose round trip is too long for whole seconds, as Cristian does."""
+    while True:
+        asked = now()
+        with connected() as connection:
+            if dialect == "epoch":
+                connection.sendall(str(time.time()).encode())
+            text = connection.recv(1024).decode()
+        half = (now() - asked) / 2
+        server = datetime.datetime.fromisoformat(text) if dialect == "text" else datetime.datetime.fromtimestamp(float(text))
+        if half.total_seconds() < 0.4:
+            return say("server is ahead by", round((server - asked - half).total_seconds()))
 
 
 def berkeley_master():
@@ -60,8 +71,8 @@ def berkeley_master():
             text = connection.recv(1024).decode()
             if not text:
                 return
-            offsets[slave] = (now() - datetime.datetime.fromisoformat(text)).total_seconds()
-            say("slave is behind by", round(offsets[slave]))
+            offsets[slave] = (now() - last_time(text)).total_seconds()
+            say("slave is behind by", round(offsets[slave] / 60), "min")
             connection.sendall(str(now(sum(offsets.values()) / len(offsets))).encode())
 
     def second(connection, slave):
@@ -71,9 +82,11 @@ def berkeley_master():
             if text in ("", "-1"):
                 return
             offsets[slave] = int(text)
-            say("slave is ahead by", offsets[slave])
-            connection.sendall(("1" + str(round(sum(offsets.values()) / (1 + len(offsets))) - offsets[slave])).encode())
-            time.sleep(PAUSE)
+            say("slave is ahead by", round(offsets[slave] / 60), "min")
+            correction = round(sum(offsets.values()) / (1 + len(offsets))) - offsets[slave]
+            say("correction:", correction)
+            connection.sendall(("1" + str(correction)).encode())
+            input()
 
     while True:
         connection, slave = server.accept()
@@ -86,20 +99,17 @@ def berkeley_slave():
 
     def receive():
         while text := master.recv(1024).decode():
-            told = datetime.datetime.fromisoformat(text)
-            say("told to add", round((told - now(offset)).total_seconds()))
+            say("told to add", round((last_time(text) - now(offset)).total_seconds() / 60), "min")
 
     if dialect == "report":
         threading.Thread(target=receive, daemon=True).start()
         while True:
             master.sendall(str(now(offset)).encode())
             time.sleep(PAUSE)
+    master.sendall(str(int((now(offset) - last_time(master.recv(1024).decode())).total_seconds())).encode())
     while text := master.recv(1024).decode():
-        if text[0] == "0":
-            master.sendall(str(int((now(offset) - datetime.datetime.fromisoformat(text[1:])).total_seconds())).encode())
-        else:
-            say("told to add", int(text[1:]))
-            offset += int(text[1:])
+        if correction := re.sub("0" + TIME, "", text):
+            return say("told to add", round(int(correction[1:]) / 60), "min")
 
 
 globals()[program.replace("-", "_")]()

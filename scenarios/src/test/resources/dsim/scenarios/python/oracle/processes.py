@@ -35,7 +35,7 @@ def serve(listener: socket.socket, is_ready: Any) -> None:
 def leave_on_request(is_ready: Any) -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(7))
     is_ready.set()
-    time.sleep(10)
+    time.sleep(100)
 
 
 def outlive_main_thread(shared: Any) -> None:
@@ -75,7 +75,7 @@ def termination() -> None:
         child.start()
         client = socket.create_connection(listener.getsockname())
     client.sendall(b"hello")
-    print(client.recv(10), is_ready.wait(10))
+    print(client.recv(10), is_ready.wait(100))
     child.terminate()
     child.join()
     print(child.exitcode, client.recv(10))
