@@ -409,7 +409,8 @@ class Socket:
             return self.__after_handshake().take_error()
         if (level, option) == (_socket.IPPROTO_TCP, getattr(_socket, "TCP_INFO", None)):
             reports.unsupported("getsockopt with TCP_INFO")
-        defaults = _DEFAULT_OPTIONS | {
+        defaults: dict[tuple[int, int | None], int] = {
+            **_DEFAULT_OPTIONS,
             (SOL_SOCKET, _socket.SO_TYPE): endpoint.kind,
             (SOL_SOCKET, _socket.SO_ACCEPTCONN): int(endpoint.is_listening),
             (SOL_SOCKET, getattr(_socket, "SO_DOMAIN", None)): endpoint.family,
