@@ -48,15 +48,15 @@
     <guava.version>33.8.0-jre</guava.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <commons-math.version>3.6.1</commons-math.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nanojson.version>1.10</nanojson.version>
     <jimfs.version>1.3.2</jimfs.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>3.1.8</jackson.version>
-    <snakeyaml-engine.version>3.1.1</snakeyaml-engine.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <jackson.version>3.3.1</jackson.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
     <asm.version>9.11.1</asm.version>
     <teavm.version>0.16.0</teavm.version>

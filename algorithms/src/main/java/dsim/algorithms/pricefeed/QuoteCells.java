@@ -24,7 +24,7 @@ final class QuoteCells {
     /** The names of a column of times. */
     static final String TIME =
             "(time|timestamp|t|at|elapsed|zeit|epoch|unixtime)(in)?([mnu\u00b5]?s|sec|seconds|millis|milliseconds|micros|microseconds|min|h)?"
-                + "|ms|seconds|millis|milliseconds|micros|microseconds";
+                    + "|ms|seconds|millis|milliseconds|micros|microseconds";
 
     /** ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it. */
     static final Currency HOME = Currency.of("XXX");

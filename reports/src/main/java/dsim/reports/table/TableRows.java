@@ -1,5 +1,6 @@
 package dsim.reports.table;
 
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.ImmutableList;
@@ -67,8 +68,8 @@ public final class TableRows {
             int most = Math.max(text.length(), 1 << 16); // the size of the file is the only limit
             records = CsvReader.builder()
                     .fieldSeparator(separator.character())
-                    .allowExtraFields(true)
-                    .allowMissingFields(true)
+                    .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                     .trimWhitespacesAroundQuotes(text.indexOf('"') >= 0)
                     .maxBufferSize(2 * most)
                     .build(

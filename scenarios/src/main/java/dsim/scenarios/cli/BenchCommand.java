@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Measures dsim's own speed and memory.",
             "It compares the kernel with a plain PriorityQueue of event objects (hold, phold, flood, timers, stream,"
-                + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage with"
-                + " JGraphT's Bellman-Ford."
+                    + " memory, seeds), whole commands with another build (run, sweep), and the search for arbitrage with"
+                    + " JGraphT's Bellman-Ford."
         },
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {

@@ -26,7 +26,7 @@ class LiveGcdIT {
     private static final String HELLO = "80049509000000000000008c0548454c4c4f942e";
     private static final String HAPPY =
             "800358020000004f4b71005827000000486170707920746f206d65657420796f752c2028273132372e302e302e31272c203535353033"
-                + "2971018671022e";
+                    + "2971018671022e";
 
     @TempDir
     private Path directory;

@@ -147,12 +147,12 @@ class TableReadersTest {
     void readsOrRefusesAnyText() {
         List<String> pieces = Splitter.on('|')
                 .splitToList("\n"
-                                 + "|\n"
-                                 + "|\n"
-                                 + "|\r"
-                                 + "|,|,|,|;|\t|"
-                                 + " |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|"
-                                 + "  |---|[|]|->|\0|\ufffe|\uffff|😀");
+                        + "|\n"
+                        + "|\n"
+                        + "|\r"
+                        + "|,|,|,|;|\t|"
+                        + " |\"|#|%|.|0|1|234|e999|-|ms|EUR,USD|base,quote,price|time|id|year|degree|count|from,to|{}|su:|a:1|ip,port|#N/A|Total|sum|"
+                        + "  |---|[|]|->|\0|\ufffe|\uffff|😀");
         List<Function<String, Object>> readers = List.of(
                 text -> new NumberSample(
                                 NumberColumns.find(text, Optional.empty(), text.length() % 2 == 0, Optional.empty()),
