@@ -9,17 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LauncherIT {
 
     /** Stands for Java: passes the properties on, and runs the classes under test instead of the jar. */
     private static final String JAVA = """
-            #!/bin/sh
-            for each; do
-                case $each in -Ddsim.*) property=$each ;; esac
-            done
-            exec '%s' "$property" -cp '%s' dsim.scenarios.cli.Main explain bully-leader-crash
-            """;
+        #!/bin/sh
+        for each; do
+            case $each in -Ddsim.*) property=$each ;; esac
+        done
+        exec '%s' "$property" -cp '%s' dsim.scenarios.cli.Main explain bully-leader-crash
+        """;
 
     @TempDir
     private Path directory;
@@ -45,5 +47,28 @@ class LauncherIT {
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), out);
         assertTrue(out.contains(" 'my programs/dsim' run bully-leader-crash\n"), out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run bully-leader-crash, false",
+        "sweep bully-leader-crash --seeds 1..19999, false",
+        "sweep bully-leader-crash --seeds 1..20000, true",
+        "--algorithms my.jar sweep --seeds=1..100000 mine, true",
+        "explore bully-leader-crash, true"
+    })
+    void givesTheOptimizingCompilerToLongWork(String arguments, boolean isOptimized) throws Exception {
+        Path launcher = Files.copy(Path.of("src/main/launcher/dsim"), directory.resolve("dsim"));
+        Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+        assertTrue(java.toFile().setExecutable(true));
+        ProcessBuilder call = new ProcessBuilder("sh", "-c", "sh " + launcher.getFileName() + " " + arguments);
+        call.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
+
+        Process process = call.directory(directory.toFile()).start();
+
+        String options = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(options.endsWith(arguments + "\n"), options);
+        assertEquals(isOptimized, !options.contains("-XX:TieredStopAtLevel=1"), options);
     }
 }
