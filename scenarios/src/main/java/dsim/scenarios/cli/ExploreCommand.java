@@ -105,7 +105,7 @@ final class ExploreCommand implements Callable<Integer> {
                 scenario, faults.map(ExploreCommand::kinds), window.map(text -> window(text, scenario)), !noEarlyEnds);
         try (Interruption interruption = new Interruption(console)) {
             Exploration exploration = new Exploration(reading, bounds);
-            Search.Result result = search(exploration, seeds(scenario), interruption);
+            Search.Result result = search(exploration, scenario, interruption);
             Optional<FailureFiles.Written> failure = result.found()
                     .map(found -> failures.write(
                             console,
@@ -126,7 +126,8 @@ final class ExploreCommand implements Callable<Integer> {
         }
     }
 
-    private Search.Result search(Exploration exploration, ImmutableList<Seed> all, Interruption interruption) {
+    private Search.Result search(Exploration exploration, Scenario scenario, Interruption interruption) {
+        ImmutableList<Seed> all = seeds(scenario);
         int most = Given.value("--bound", ValueTypes.count(0, BOUND_MAX), bound);
         long limitNanos = Given.duration("--for", time).toNanos();
         long begun = console.clock().read();
@@ -135,7 +136,7 @@ final class ExploreCommand implements Callable<Integer> {
                 all,
                 () -> interruption.isWanted() || console.clock().read() - begun > limitNanos);
         try (StatusLine line = new StatusLine(console, Duration.ofMillis(console.isWatched() ? 250 : 5000))) {
-            return search.run(most, jobs.count(), level -> {
+            return search.run(most, jobs.count(scenario.hasPrograms()), level -> {
                 if (line.isDue()) {
                     line.showOrReport("bound " + level.deviations() + " of " + most + ": "
                             + Numbers.counted(level.runs(), "run") + " after "

@@ -131,7 +131,7 @@ final class GradeCommand implements Callable<Integer> {
         Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
         try (Percent progress = new Percent(console, noun, tasks.size())) {
             WorkerPool.<Integer, Optional<R>>work(
-                    jobs.count(),
+                    jobs.count(true),
                     () -> next.hasNext() && !interruption.isWanted() ? Optional.of(next.next()) : Optional.empty(),
                     index -> work.apply(tasks.get(index)),
                     (index, result) -> {

@@ -45,7 +45,7 @@ public final class ExecutorOptions {
      */
     public RunExecutor open(Console console, Scenario scenario, Interruption interruption) {
         if (cluster.isEmpty()) {
-            return new LocalExecutor(jobs.count(), interruption);
+            return new LocalExecutor(jobs.count(scenario.hasPrograms()), interruption);
         } else if (scenario.hasPrograms()) {
             throw new UsageException("Python programs run only on this machine: remove --on");
         }
