@@ -29,7 +29,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         FeedMessage.class,
                         (group, context) -> new ArbitrageDetector(group.config(), context))
                 .summary("subscribes to a price feed and reports each profitable cycle of exchanges")
-                .example("nodes: {feed: {run: pricefeed}, detector: {run: arbitrage}}")
+                .example("nodes: {feed: {run: pricefeed}, d: {run: arbitrage, params: {feed: feed}}}")
                 .transport(config -> FeedWire.ofSubscriber(config.layout()))
                 .check("nothing-found", "no cycle has been reported", run -> ArbitrageChecks.nothingFound())
                 .check(

@@ -21,6 +21,8 @@ class HelpIndexTest {
 
     private static final Pattern GROUP = Pattern.compile("\\w+: \\{run: ([a-z-]+)([^{}]|\\{[^{}]*})*}");
 
+    private static final Pattern NAMED_GROUP = Pattern.compile("(\\w+): \\{run: .*params: \\{\\w+: \\1}");
+
     static Stream<Word> words() {
         return Arrays.stream(Sort.values()).flatMap(sort -> WORDS.words(sort).stream());
     }
@@ -40,11 +42,11 @@ class HelpIndexTest {
         }
     }
 
-    /** The groups in the example of an algorithm but its last one: its nodes may need them. */
+    /** The groups in the example of an algorithm but its last one: its nodes may need them, unless a parameter names them. */
     private static String others(String name) {
         Algorithm<?, ?, ?> algorithm =
                 AlgorithmRegistry.ofClassPath().algorithm(name).orElseThrow();
-        return algorithm.isServer()
+        return algorithm.isServer() || NAMED_GROUP.matcher(algorithm.example()).find()
                 ? ""
                 : GROUP.matcher(algorithm.example())
                         .results()
