@@ -402,7 +402,6 @@
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <jvmarg value="-XX:+UseSerialGC"/>
                   <jvmarg value="-XX:MetaspaceSize=256m"/>
-                  <jvmarg value="-Xms1500m"/>
                   <classpath>
                     <path refid="maven.compile.classpath"/>
                     <path refid="maven.plugin.classpath"/>

@@ -90,7 +90,10 @@ class LiveBullyIT {
             Shell.Said said = shell.runUntil("follows 300/3000000", member(gcd.port(), "20,1234567"));
 
             said.assertSays(
-                    ExitCode.OK, " 300/3000000 1 (ELECTION 1)", "(leaderless 1, agreed 1, elections 1, restarted 0)");
+                    ExitCode.OK,
+                    " 300/3000000 1 (ELECTION 1)",
+                    "(leaderless 1, agreed 1, elections 1, restarted 0)",
+                    "At the end, the leader is 300/3000000, which is a member of another program.");
         }
     }
 
