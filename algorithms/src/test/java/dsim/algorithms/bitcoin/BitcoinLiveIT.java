@@ -51,14 +51,22 @@ class BitcoinLiveIT {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Deadlines DEADLINES = Deadlines.DEFAULT.withConnect(LONG);
 
+    /** btcd sends no headers of an old chain. A client that gives up on them early gets the same block by other messages. */
+    private static final Duration HEADERS_WITHIN = Duration.ofSeconds(3);
+
     /** A client that waits so long for each answer. */
     private static ClientConfig client(BitcoinNetwork network, Duration wait, int height, Address... peers) {
+        return client(network, wait, wait, height, peers);
+    }
+
+    private static ClientConfig client(
+            BitcoinNetwork network, Duration wait, Duration headersWithin, int height, Address... peers) {
         return new ClientConfig(
                 network,
                 ImmutableList.copyOf(peers),
                 height,
                 wait,
-                wait,
+                headersWithin,
                 wait,
                 wait,
                 10_000,
@@ -104,7 +112,7 @@ class BitcoinLiveIT {
         try (LiveHost host = host(facts)) {
             Address peer = peer(host, family, ServedBlocks.MAIN, 4312);
 
-            run(host, facts, client(BitcoinNetwork.MAIN, LONG, 2812, peer));
+            run(host, facts, client(BitcoinNetwork.MAIN, LONG, HEADERS_WITHIN, 2812, peer));
         }
 
         Fetched fetched = of(Fetched.class, facts).get(0);
