@@ -256,4 +256,15 @@ class PythonIsolationIT {
 
         assertFalse(Files.readString(lab.directory().resolve("r/run.json")).contains("env/json.py"));
     }
+
+    @Test
+    void hashesNoFileOfAnotherRun() throws IOException {
+        lab.write("dsim-python-17/json.py", "");
+        lab.write("a.py", "import json; print('dsim python')");
+
+        lab.run(ALONE);
+        lab.dsim("run s.yaml --out r").assertSays(0);
+
+        assertFalse(Files.readString(lab.directory().resolve("r/run.json")).contains("dsim-python-17"));
+    }
 }

@@ -136,7 +136,9 @@ final class ProgramFiles {
 
     private boolean mayEnter(File directory) {
         return !directories.contains(directory.toPath())
-                && !directory.getName().matches("\\..*|dsim-runs|__pycache__|(site|dist)-packages|node_modules")
+                && !directory
+                        .getName()
+                        .matches("\\..*|dsim-runs|dsim-python-.*|__pycache__|(site|dist)-packages|node_modules")
                 && INSTALLATION.stream().noneMatch(landmark -> new File(directory, landmark).exists());
     }
 
