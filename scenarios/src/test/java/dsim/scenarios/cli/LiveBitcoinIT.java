@@ -57,7 +57,11 @@ class LiveBitcoinIT {
     }
 
     private Shell.Said live(String options) {
-        String patience = " --answer-within 5min --headers-within 5min --block-within 5min";
+        return live(options, Running.PATIENCE);
+    }
+
+    private Shell.Said live(String options, String headersWithin) {
+        String patience = " --answer-within 5min --block-within 5min --headers-within " + headersWithin;
         return Shell.in(directory).run(("live bitcoin " + options + patience).split(" ", -1));
     }
 
@@ -70,7 +74,8 @@ class LiveBitcoinIT {
     void fetchesABlockFromEachImplementation(String family) throws Exception {
         MainNetwork.blocks();
         serving(ImmutableMap.of("family", family, "short-chain", "300"), node -> {
-            Shell.Said said = live("127.0.0.1:1," + node + " --su-id 1230170 --json");
+            String headersWithin = family.equals("btcd") ? "3s" : Running.PATIENCE; // btcd never sends them
+            Shell.Said said = live("127.0.0.1:1," + node + " --su-id 1230170 --json", headersWithin);
 
             JsonNode report = json(said);
             assertEquals(ExitCode.OK, said.exitCode(), said.err());
