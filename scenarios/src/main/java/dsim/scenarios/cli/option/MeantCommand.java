@@ -68,7 +68,7 @@ final class MeantCommand {
     }
 
     private boolean isScenario() {
-        return console.algorithms().scenarios().has(word) || word.matches(".*\\.ya?ml");
+        return console.algorithms().scenarios().has(word) || ScenarioSource.isYaml(word);
     }
 
     /** For {@code measure degrees.csv}. */

@@ -93,7 +93,7 @@ public final class Remedies {
      * @throws UsageException if the name is that of a scenario
      */
     public static void refuseScenario(Console console, String name, Path file) {
-        if (file.toString().matches(".*\\.ya?ml")
+        if (ScenarioSource.isYaml(file.toString())
                 || !Files.exists(file) && console.algorithms().scenarios().has(name)) {
             throw refusal(
                     console,

@@ -117,8 +117,12 @@ public final class ScenarioSource {
         return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
     }
 
+    static boolean isYaml(String file) {
+        return file.matches(".*\\.ya?ml");
+    }
+
     private String missing(String nameOrFile, Path file) {
-        if (nameOrFile.contains("/") || nameOrFile.matches(".*\\.ya?ml")) {
+        if (nameOrFile.contains("/") || isYaml(nameOrFile)) {
             ImmutableList<String> beside = beside(file);
             return "no such file: '" + nameOrFile + "'"
                     + Suggestions.to(String.valueOf(file.getFileName()), beside)
@@ -144,7 +148,7 @@ public final class ScenarioSource {
     private static ImmutableList<String> scenariosIn(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(each -> String.valueOf(each.getFileName()))
-                    .filter(name -> name.matches(".*\\.ya?ml"))
+                    .filter(ScenarioSource::isYaml)
                     .sorted()
                     .collect(ImmutableList.toImmutableList());
         } catch (IOException e) {
