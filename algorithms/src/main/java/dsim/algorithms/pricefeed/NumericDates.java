@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Dates that look like numbers, which only the name of their column tells from seconds: {@code 20240101}, and the day numbers of
+ * Dates that look like numbers, which differ from seconds only by the name of their column: {@code 20240101}, and the day numbers of
  * spreadsheets, in which {@code 45292.5} is the noon of that day.
  */
 final class NumericDates {

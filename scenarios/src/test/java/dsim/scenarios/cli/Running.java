@@ -79,7 +79,7 @@ final class Running implements AutoCloseable {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         boolean mayHappen = true;
         while (!hasHappened.getAsBoolean()) {
-            assertTrue(mayHappen, () -> "waited in vain for " + what + ":\n" + printed());
+            assertTrue(mayHappen, () -> "timed out or ended while waiting for " + what + ":\n" + printed());
             joinUninterruptibly(thread, LOOK_EVERY);
             mayHappen = thread.isAlive() && System.nanoTime() < deadline;
         }

@@ -259,9 +259,8 @@ public final class PageCompiler {
         set(tool, "setTargetDirectory", work.toFile());
         set(tool, "setTargetFileName", RESULT);
         set(tool, "setTargetType", constant("org.teavm.tooling.TeaVMTargetType", "WEBASSEMBLY_GC"));
-        // SIMPLE would save a tenth of the time, and make every page a seventh larger. With the fast analysis of
-        // dependencies it
-        // would save half, make pages a quarter larger, and reach code that needs further missing classes.
+        // SIMPLE would save a tenth of the time, and make every page a seventh larger.
+        // The fast analysis of dependencies would save half, but make every page a quarter larger.
         set(tool, "setOptimizationLevel", constant("org.teavm.vm.TeaVMOptimizationLevel", "ADVANCED"));
         set(tool, "setStrict", true); // else array bounds are not checked
         set(tool, "setObfuscated", !IS_DEBUG);

@@ -144,7 +144,7 @@ def to_read(path: str) -> str:
 
 
 def hide_views(text: str) -> str:
-    """A text with the program's paths in the place of real ones, which SQLite knows and tells."""
+    """A text with the program's paths in the place of real ones, which SQLite reports."""
     for root, view in _views.items():
         text = text.replace(view + os.sep, root)
     return text
