@@ -4,12 +4,10 @@ import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,32 +43,16 @@ final class NewAlgorithmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path project = console.directory().resolve(checkedName());
-        if (Files.exists(project)) {
-            throw new UsageException("'" + name + "' already exists: remove it, or choose another name");
-        }
-        Path jar = ProjectRepository.programJar("dsim.jar");
-        Path junit = ProjectRepository.programJar("dsim-junit.jar");
-        Path sources = ProjectRepository.programJar("dsim-sources.jar");
-        try {
-            Path draft = Files.createDirectory(project.resolveSibling("." + name + ".new"));
-            try {
-                String version = version(jar);
-                writeFiles(draft, name, version);
-                ProjectRepository repository = new ProjectRepository(draft.resolve("repository"), "dsim", version);
-                repository.addJar(jar, ".jar");
-                repository.addJar(junit, "-junit.jar");
-                repository.addJar(sources, "-sources.jar");
-                repository.addPom("");
-                Files.move(draft, project);
-            } finally {
-                if (Files.exists(draft)) {
-                    MoreFiles.deleteRecursively(draft, RecursiveDeleteOption.ALLOW_INSECURE);
-                }
-            }
-        } catch (IOException e) {
-            throw new UsageException("'" + name + "' cannot be created: " + IoErrors.of(e));
-        }
+        new NewDirectory(console, Path.of(checkedName())).create(project -> {
+            Path jar = ProjectRepository.programJar("dsim.jar");
+            String version = version(jar);
+            writeFiles(project, name, version);
+            ProjectRepository repository = new ProjectRepository(project.resolve("repository"), "dsim", version);
+            repository.addJar(jar, ".jar");
+            repository.addJar(ProjectRepository.programJar("dsim-junit.jar"), "-junit.jar");
+            repository.addJar(ProjectRepository.programJar("dsim-sources.jar"), "-sources.jar");
+            repository.addPom("");
+        });
         console.out().println(name + ": created. Compile, test and run it with:\n  cd " + name + " && mvn -q");
         return ExitCode.OK;
     }

@@ -4,8 +4,6 @@ import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.console.IoErrors;
-import dsim.scenarios.cli.console.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,19 +33,16 @@ final class NewLibraryCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path jar = ProjectRepository.programJar("dsim-library.jar");
         Path sources = ProjectRepository.programJar("dsim-sources.jar");
-        ProjectRepository repository =
-                new ProjectRepository(console.directory().resolve(DIRECTORY), "dsim-library", BuildVersion.number());
-        try {
+        new NewDirectory(console, Path.of(DIRECTORY)).update(root -> {
+            ProjectRepository repository = new ProjectRepository(root, "dsim-library", BuildVersion.number());
             repository.addJar(jar, ".jar");
             repository.addJar(sources, "-sources.jar");
             repository.addPom(GUAVA);
-        } catch (IOException e) {
-            throw new UsageException("'" + DIRECTORY + "' cannot be written: " + IoErrors.of(e));
-        }
+        });
         String snippet = Resources.toString(
                 Resources.getResource(NewLibraryCommand.class, "project/library.xml"), StandardCharsets.UTF_8);
         console.out().println("<!-- " + DIRECTORY + ": created. Paste this into pom.xml, before </project>. -->");
-        console.out().print(snippet.replace("#version#", repository.version()));
+        console.out().print(snippet.replace("#version#", BuildVersion.number()));
         return ExitCode.OK;
     }
 }

@@ -6,10 +6,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.yaml.Suggestions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -51,24 +49,18 @@ final class NewPythonCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path lab = console.directory().resolve(name);
         if (!PROGRAMS.containsKey(example)) {
             throw new UsageException(
                     "unknown example '" + example + "'. " + Suggestions.hint(example, PROGRAMS.keySet()));
-        } else if (Files.exists(lab)) {
-            throw new UsageException("'" + name + "' already exists: remove it, or choose another name");
         }
-        try {
-            Files.createDirectory(lab);
+        new NewDirectory(console, name).create(lab -> {
             for (String file : Iterables.concat(PROGRAMS.get(example), SCENARIOS)) {
                 Files.write(
                         lab.resolve(file),
                         Resources.toByteArray(
                                 Resources.getResource(NewPythonCommand.class, "python/" + example + "/" + file)));
             }
-        } catch (IOException e) {
-            throw new UsageException("'" + name + "' cannot be created: " + IoErrors.of(e));
-        }
+        });
         console.out().println(name + ": created. Run it, then look for its defect:");
         console.out()
                 .println("  "
