@@ -2,15 +2,15 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.Numbers;
+import dsim.reports.graphfile.GraphDegrees;
+import dsim.reports.graphfile.GraphFile;
+import dsim.reports.graphfile.GraphFormat;
 import dsim.reports.stats.Tally;
 import dsim.reports.table.DecimalMark;
 import dsim.reports.table.NumberColumns;
 import dsim.reports.table.NumberSample;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.graph.GraphDegrees;
-import dsim.scenarios.graph.GraphFile;
-import dsim.scenarios.graph.GraphFormat;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Optional;

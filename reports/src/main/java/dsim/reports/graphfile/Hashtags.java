@@ -1,4 +1,4 @@
-package dsim.scenarios.graph;
+package dsim.reports.graphfile;
 
 import dsim.reports.table.Cells;
 import dsim.reports.table.TableRow;

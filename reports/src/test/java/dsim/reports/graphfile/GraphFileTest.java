@@ -1,4 +1,4 @@
-package dsim.scenarios.graph;
+package dsim.reports.graphfile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

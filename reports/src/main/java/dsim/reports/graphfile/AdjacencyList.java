@@ -1,4 +1,4 @@
-package dsim.scenarios.graph;
+package dsim.reports.graphfile;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableSet;

@@ -1,4 +1,4 @@
-package dsim.scenarios.graph;
+package dsim.reports.graphfile;
 
 import dsim.reports.stats.Tally;
 
