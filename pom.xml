@@ -419,6 +419,7 @@
                 <exclude>dsim/scenarios/python/process/Interpreter*</exclude>
                 <exclude>dsim/scenarios/python/process/ForkServer*</exclude>
                 <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
+                <exclude>dsim/scenarios/program/process/NodeConnection*</exclude>
                 <exclude>dsim/scenarios/python/process/CheckerProcess*</exclude>
                 <!-- Finds files by the environment; their content is fixed by known hashes. -->
                 <exclude>dsim/algorithms/bitcoin/peer/MainBlocks*</exclude>

@@ -7,11 +7,11 @@ import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
 import dsim.scenarios.compile.FaultType;
-import dsim.scenarios.compile.PythonFormat;
+import dsim.scenarios.compile.ProgramFormat;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.program.Checker;
-import dsim.scenarios.python.Prints;
-import dsim.scenarios.python.Python;
+import dsim.scenarios.program.Prints;
+import dsim.scenarios.program.ProgramAlgorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.schema.Parameter;
@@ -61,10 +61,10 @@ final class HelpIndex {
 
     /** Adds the names of groups with {@code python:}, which is not an algorithm for {@code run:}. */
     HelpIndex withPrograms() {
-        Algorithm<?, ?, ?> python = Python.ALGORITHM;
+        Algorithm<?, ?, ?> python = ProgramAlgorithm.ALGORITHM;
         ImmutableList<String> of = ImmutableList.of(python.name());
         add(Sort.ALGORITHM, python.name(), python.summary(), python.example());
-        add(Python.NO_EXCEPTION, of);
+        add(ProgramAlgorithm.NO_EXCEPTION, of);
         words.add(
                 new Word(Sort.CHECK, "prints", of, Prints.DOC, "expect: [{eventually: {prints: Victory, node: p4}}]"));
         words.add(new Word(Sort.CHECK, "checker", of, Checker.DOC, "expect: [{finally: {checker: check.py}}]"));
@@ -72,7 +72,7 @@ final class HelpIndex {
                 .filter(check -> words.stream().noneMatch(word -> word.name().equals(check.name())))
                 .forEach(check -> words.add(new Word(
                         Sort.CHECK, check.name(), of, check.doc(), "expect: [{finally: " + check.name() + "}]")));
-        for (Parameter<?> key : PythonFormat.KEYS.all()) {
+        for (Parameter<?> key : ProgramFormat.KEYS.all()) {
             key.byDefault()
                     .ifPresent(value -> words.add(new Word(
                             Sort.PARAMETER,

@@ -7,10 +7,10 @@ import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.Checker;
-import dsim.scenarios.python.LinePattern;
-import dsim.scenarios.python.Prints;
-import dsim.scenarios.python.Python;
-import dsim.scenarios.python.PythonConfig;
+import dsim.scenarios.program.LinePattern;
+import dsim.scenarios.program.Prints;
+import dsim.scenarios.program.ProgramAlgorithm;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.RecordType;
@@ -65,7 +65,7 @@ final class ProgramChecks {
                 != 1) {
             return scope.refuse(mapping.place(), "expected one of 'prints', 'never-prints' and 'checker'");
         } else if ((nodes.isEmpty() ? scope.algorithms() : scope.algorithmsOf(nodes))
-                .stream().noneMatch(PythonFormat::isPython)) {
+                .stream().noneMatch(ProgramFormat::isProgram)) {
             return scope.refuse(mapping.place(), "only Python programs print, and none of these nodes has 'python'");
         }
         return values.get(CHECKER).isPresent() ? checker(mapping, scope) : prints(values, nodes, mapping, scope);
@@ -79,7 +79,7 @@ final class ProgramChecks {
             return scope.refuse(mapping.place(), "'each' and 'times' belong to 'prints'; 'node' limits 'never-prints'");
         } else if (isOfEach && values.get(NODE).isPresent()) {
             return scope.refuse(mapping.place(), "expected either 'node' (one of them prints) or 'each' (all of them)");
-        } else if (isOfEach && !scope.algorithmsOf(nodes).stream().allMatch(PythonFormat::isPython)) {
+        } else if (isOfEach && !scope.algorithmsOf(nodes).stream().allMatch(ProgramFormat::isProgram)) {
             return scope.refuse(
                     mapping.valuePlace(EACH.name()), "only Python programs print, and some of these nodes are actors");
         }
@@ -88,7 +88,7 @@ final class ProgramChecks {
         WatchFormat.warnIfLiteral(pattern, mapping.valuePlace(key.name()), scope);
         Prints.Who who = isForbidden ? Prints.Who.NONE : isOfEach ? Prints.Who.EACH : Prints.Who.ANY;
         return Optional.of(new Check<>(
-                Python.ALGORITHM,
+                ProgramAlgorithm.ALGORITHM,
                 new Prints(pattern, who, nodes, values.get(TIMES).orElse(1)).definition()));
     }
 
@@ -105,12 +105,13 @@ final class ProgramChecks {
         String file = path.substring(path.lastIndexOf('/') + 1);
         return scope.files()
                 .locate(ScenarioTree.beside(path, "."))
-                .map(folder -> new Check<>(Python.ALGORITHM, new Checker<PythonConfig>(folder, file).definition()));
+                .map(folder -> new Check<>(
+                        ProgramAlgorithm.ALGORITHM, new Checker<ProgramSettings>(folder, file).definition()));
     }
 
     /** Why a check cannot be expected in this way, if so. */
     static Optional<String> misuse(String kind, Check<?> check) {
-        if (!PythonFormat.isPython(check.algorithm()) || kind.equals("finally")) {
+        if (!ProgramFormat.isProgram(check.algorithm()) || kind.equals("finally")) {
             return Optional.empty();
         } else if (check.definition().condition() instanceof Checker
                 || check.name().equals("exactly-once")) {
@@ -126,10 +127,11 @@ final class ProgramChecks {
     /** The expectations of a scenario with these groups. */
     static ImmutableList<ExpectationSpec> complete(
             ImmutableList<ExpectationSpec> written, ImmutableList<Group> groups) {
-        if (groups.stream().map(Group::algorithm).noneMatch(PythonFormat::isPython)) {
+        if (groups.stream().map(Group::algorithm).noneMatch(ProgramFormat::isProgram)) {
             return written;
         }
-        ExpectationSpec byDefault = new ExpectationSpec.Always(new Check<>(Python.ALGORITHM, Python.NO_EXCEPTION));
+        ExpectationSpec byDefault =
+                new ExpectationSpec.Always(new Check<>(ProgramAlgorithm.ALGORITHM, ProgramAlgorithm.NO_EXCEPTION));
         return Stream.concat(written.stream(), Stream.of(byDefault).filter(each -> !written.contains(each)))
                 .collect(ImmutableList.toImmutableList());
     }

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.scenarios.model.Reach;
-import dsim.scenarios.python.Template;
+import dsim.scenarios.program.Template;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.Scope;
@@ -80,7 +80,7 @@ final class ReachFormat {
     /** A program has a loopback address and one of its own, so a server that checks the host of its clients accepts any. */
     static void acceptAnyHost(Tree.Mapping params, Parameters declared, Scope scope) {
         if (declared.names().contains(ANY_HOST.name())
-                && PythonFormat.hasPrograms(scope)
+                && ProgramFormat.hasPrograms(scope)
                 && params.value(ANY_HOST.name()).isEmpty()) {
             ANY_HOST.read(params, scope);
         }
@@ -94,7 +94,7 @@ final class ReachFormat {
             BiConsumer<Address, String> to) {
         try {
             checkArgument(
-                    PythonFormat.hasPrograms(scope),
+                    ProgramFormat.hasPrograms(scope),
                     "hosts and ports are for Python programs, and no group has 'python'");
             nodes.forEach((node, number) -> to.accept(node, template.expand(node.host(), number)));
         } catch (IllegalArgumentException e) {

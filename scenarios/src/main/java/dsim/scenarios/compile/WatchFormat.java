@@ -2,9 +2,9 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import dsim.scenarios.python.LinePattern;
-import dsim.scenarios.python.Template;
-import dsim.scenarios.python.WatchRule;
+import dsim.scenarios.program.LinePattern;
+import dsim.scenarios.program.Template;
+import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.RecordType;

@@ -1,5 +1,5 @@
 /**
- * What runs, hunts and reports know of programs, whatever their language.
+ * Programs as nodes, whatever their language: their configuration, observations and checks. Nothing here starts a process.
  *
  * <p>Internal: may change in any release.
  */

@@ -3,7 +3,7 @@ package dsim.scenarios.stored;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.python.process.ProgramVersion;
+import dsim.scenarios.program.process.ProgramVersion;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.stored.migration.DefinitionMigration;

@@ -6,8 +6,8 @@ import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.python.process.ProgramVersion;
-import dsim.scenarios.python.process.PythonRun;
+import dsim.scenarios.program.process.ProgramVersion;
+import dsim.scenarios.program.process.RunState;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.stored.Build;
@@ -180,7 +180,7 @@ public final class Journal implements Closeable {
      */
     public Optional<RunSummary> find(String point, Seed seed) {
         return Optional.ofNullable(kept.get(name(point, seed)))
-                .filter(run -> !run.metrics().containsKey(PythonRun.UNHASHED));
+                .filter(run -> !run.metrics().containsKey(RunState.UNHASHED));
     }
 
     /**

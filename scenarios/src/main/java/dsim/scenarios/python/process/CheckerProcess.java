@@ -7,7 +7,7 @@ import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.Checker;
-import dsim.scenarios.python.PythonConfig;
+import dsim.scenarios.program.process.Directories;
 import dsim.sim.socket.ProgramException;
 import java.io.File;
 import java.io.IOException;
@@ -25,11 +25,6 @@ record CheckerProcess(Checker<?> checker, Path directory) {
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
     private static final int OBJECTS = 1;
-
-    /** The checker as a program of its own, to find its files. */
-    static PythonNode asProgram(Checker<?> checker, PythonConfig like) {
-        return new PythonNode("checker", "checker", 1, like.running(checker.folder(), checker.file()));
-    }
 
     /**
      * Calls the checker, and removes the directory.
@@ -62,7 +57,7 @@ record CheckerProcess(Checker<?> checker, Path directory) {
             }
             return status == OBJECTS ? Optional.of(Files.readString(answer)) : Optional.empty();
         } finally {
-            ForkServer.remove(directory);
+            Directories.remove(directory);
         }
     }
 

@@ -3,9 +3,8 @@ package dsim.scenarios.python.process;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
+import dsim.scenarios.program.process.Directories;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -131,15 +130,6 @@ final class ForkServer {
             process.destroy();
         }
         process.onExit().join();
-        remove(directory);
-    }
-
-    /** Removes a temporary directory as far as possible, without following links. */
-    static void remove(Path temporary) {
-        try {
-            MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
-        } catch (IOException e) {
-            // it is gone already, or goes with the directory of its server
-        }
+        Directories.remove(directory);
     }
 }

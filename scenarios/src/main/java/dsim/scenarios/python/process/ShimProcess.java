@@ -1,7 +1,8 @@
 package dsim.scenarios.python.process;
 
-import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import dsim.scenarios.program.process.NodeConnection;
+import dsim.scenarios.program.process.NodeProcess;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,17 +17,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The process of one node, and the connection to it: lines of words. See {@code channel.py}. */
-final class ShimProcess implements AutoCloseable {
+/** A child of the fork server, at the other end of a Unix socket. */
+final class ShimProcess implements NodeProcess {
 
-    private static final int LINE_BYTES_MAX = 4 << 20;
-    private static final Splitter WORDS = Splitter.on(' ');
+    /** How long a process may take to start or to end. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     /** The innermost frame of a thread, and a frame outside of libraries, as {@code faulthandler} prints them. */
     private static final Pattern WAITING =
@@ -38,95 +38,64 @@ final class ShimProcess implements AutoCloseable {
     private final SocketChannel channel;
     private final Selector selector = Selector.open();
     private final SelectionKey key;
-    private final Duration stepLimit;
+    private final Path stacks;
+    private final String description;
     private final Optional<ProcessHandle> handle;
-    private final StringBuilder unsent = new StringBuilder();
-    private final ByteBuffer received = ByteBuffer.allocate(1 << 14).flip();
 
-    /** How long the current step has taken the process. The time in which dsim prints does not count. */
-    private long waitedNanos;
-
-    private boolean hasLocks;
-
-    ShimProcess(ForkServer server, Duration stepLimit) throws IOException {
-        this.stepLimit = stepLimit;
+    /**
+     * Forks a process.
+     *
+     * @param stacks the directory in which it writes the stacks of its threads when it is terminated, under its id
+     */
+    ShimProcess(ForkServer server, String setup, Path stacks, String description) throws IOException {
+        this.stacks = stacks;
+        this.description = description;
         this.channel = server.fork();
         this.key = channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-        this.handle = ProcessHandle.of(Long.parseLong(receive().get(1)));
+        NodeConnection greeting = new NodeConnection(this, PATIENCE);
+        this.handle = ProcessHandle.of(Long.parseLong(greeting.receive().get(1)));
+        greeting.send(NodeConnection.encode(setup));
+        greeting.flush();
     }
 
-    static String encode(String text) {
-        return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static String decode(String word) {
-        return new String(HexFormat.of().parseHex(word), StandardCharsets.UTF_8);
-    }
-
-    /** Queues a line until the next {@link #receive}. */
-    void send(Object... words) {
-        Joiner.on(' ').appendTo(unsent, words).append('\n');
-    }
-
-    void beginStep() {
-        waitedNanos = 0;
-    }
-
-    /**
-     * The words of the next line.
-     *
-     * @throws SocketTimeoutException if the step takes too long
-     * @throws IOException if the process has ended
-     */
-    List<String> receive() throws IOException {
-        flush();
-        StringBuilder line = new StringBuilder();
-        for (char next = read(); next != '\n'; next = read()) {
-            if (line.append(next).length() > LINE_BYTES_MAX) {
-                throw new IOException("a line of the shim is too long");
-            }
-        }
-        return WORDS.splitToList(line);
-    }
-
-    private void flush() throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(unsent.toString().getBytes(StandardCharsets.US_ASCII));
-        unsent.setLength(0);
-        while (bytes.hasRemaining()) {
-            if (channel.write(bytes) == 0) {
-                await(SelectionKey.OP_WRITE);
-            }
+    @Override
+    public void write(ByteBuffer bytes, Duration limit) throws IOException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (channel.write(bytes) == 0) {
+            await(SelectionKey.OP_WRITE, deadline);
         }
     }
 
-    private char read() throws IOException {
-        while (!received.hasRemaining()) {
-            await(SelectionKey.OP_READ);
-            int count = channel.read(received.clear());
-            received.flip();
-            if (count < 0) {
-                throw new EOFException("the interpreter has ended");
-            }
+    @Override
+    public void read(ByteBuffer into, Duration limit) throws IOException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        int count = 0;
+        while (count == 0) {
+            await(SelectionKey.OP_READ, deadline);
+            count = channel.read(into);
         }
-        return (char) received.get();
+        if (count < 0) {
+            throw new EOFException("the interpreter has ended");
+        }
     }
 
-    private void await(int operation) throws IOException {
-        if (waitedNanos > stepLimit.toNanos()) {
+    private void await(int operation, long deadline) throws IOException {
+        long leftNanos = deadline - System.nanoTime();
+        if (leftNanos < 0) {
             throw new SocketTimeoutException();
         }
-        long begun = System.nanoTime();
         key.interestOps(operation);
-        selector.select(ready -> {}, stepLimit.minusNanos(waitedNanos).toMillis() + 1);
-        waitedNanos += System.nanoTime() - begun;
+        selector.select(ready -> {}, Duration.ofNanos(leftNanos).toMillis() + 1);
     }
 
-    /**
-     * Ends a process that does not answer, with those that it has forked, and finds the line that was running.
-     *
-     * @param stacks the directory in which a process then writes the stacks of its threads, under its id
-     */
-    Optional<String> terminate(Path stacks) {
+    @Override
+    public String description() {
+        return description;
+    }
+
+    /** Also ends the processes that it has forked. */
+    @Override
+    public Optional<String> terminate() {
         List<ProcessHandle> processes = handle.stream()
                 .flatMap(first -> Stream.concat(first.descendants(), Stream.of(first)))
                 .toList();
@@ -151,23 +120,19 @@ final class ShimProcess implements AutoCloseable {
 
     /** Waits until the process and those that it has forked have closed their files. */
     private void awaitEnd() throws IOException {
-        beginStep();
-        while (channel.read(received.clear()) >= 0) {
-            await(SelectionKey.OP_READ);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        ByteBuffer ignored = ByteBuffer.allocate(1 << 14);
+        while (channel.read(ignored.clear()) >= 0) {
+            await(SelectionKey.OP_READ, deadline);
         }
     }
 
-    /** Lets {@link #close} wait until the kernel has released the locks of the process, which others may want next. */
-    void awaitEndAtClose() {
-        hasLocks = true;
-    }
-
     @Override
-    public void close() {
+    public void kill(boolean awaitsEnd) {
         try (channel;
                 selector) {
             handle.ifPresent(ProcessHandle::destroyForcibly);
-            if (hasLocks && channel.isOpen()) {
+            if (awaitsEnd && channel.isOpen()) {
                 awaitEnd();
             }
         } catch (SocketException | SocketTimeoutException e) {

@@ -1,0 +1,222 @@
+package dsim.scenarios.compile;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.program.Language;
+import dsim.scenarios.program.LinePattern;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.Template;
+import dsim.scenarios.program.WatchRule;
+import dsim.scenarios.schema.Parameter;
+import dsim.scenarios.schema.Parameters;
+import dsim.scenarios.schema.RecordType;
+import dsim.scenarios.schema.Scalar;
+import dsim.scenarios.schema.Scope;
+import dsim.scenarios.schema.UnionType;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.schema.Values;
+import dsim.scenarios.yaml.SourceRange;
+import dsim.scenarios.yaml.Tree;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+
+/** The keys of a group that runs a Python program. Reading them runs nothing. */
+public final class ProgramFormat {
+
+    static final String PYTHON = "python";
+
+    private static final Scalar<Template> TEMPLATE = WatchFormat.TEMPLATE;
+
+    /** The most nodes of a scenario with programs. Each program is a process. */
+    static final int NODES_MAX = 500;
+
+    private static final Parameter<Template> COMMAND =
+            Parameter.of(PYTHON, TEMPLATE, "a Python file and its arguments, in the place of 'run'");
+    private static final Parameter<String> FOLDER =
+            Parameter.of(ProgramPaths.FOLDER, ValueTypes.TEXT, ".", "where the program is, from the scenario file");
+    private static final Parameter<Optional<Template>> CWD = Parameter.of(
+            "cwd", ValueTypes.maybe(TEMPLATE), "working directory, from 'folder' (default: that of the program)");
+    private static final Parameter<ImmutableList<Template>> INPUT =
+            Parameter.of("input", ValueTypes.list(TEMPLATE), "[]", "lines for input()");
+    private static final Parameter<ProgramSettings.Writes> WRITES = Parameter.of(
+            "writes",
+            ValueTypes.oneOf(ProgramSettings.Writes.class),
+            "whole",
+            "how the program's writes to TCP arrive");
+    private static final Parameter<ProgramSettings.Disk> DISK = Parameter.of(
+            "disk", ValueTypes.oneOf(ProgramSettings.Disk.class), "own", "whether nodes see each other's files");
+    private static final Parameter<ImmutableList<WatchRule>> WATCH =
+            Parameter.of("watch", ValueTypes.list(WatchFormat.RULE), "[]", "rules by which printed lines give facts");
+    private static final Parameter<Duration> HANDOVER =
+            Parameter.of("handover", ValueTypes.DURATION, "2s", "how long two programs may lead at once");
+    private static final Parameter<ProgramSettings.Exceptions> EXCEPTIONS = Parameter.of(
+            "exceptions",
+            ValueTypes.oneOf(ProgramSettings.Exceptions.class),
+            "fail",
+            "whether an uncaught exception fails the run");
+
+    /** Follows {@code exceptions}, where the migration of earlier records looks for it. */
+    private static final Parameter<ProgramSettings.Edition> EDITION = Parameter.of(
+            "edition",
+            ValueTypes.oneOf(ImmutableMap.of("1", ProgramSettings.Edition.FIRST, "2", ProgramSettings.Edition.SECOND)),
+            "2",
+            "how lines and messages are read; 1: as in release 0.2.0");
+
+    private static final Parameter<ImmutableList<String>> LINES = Parameter.of(
+            "at",
+            ValueTypes.list(ValueTypes.TEXT.where(ProgramFormat::place)),
+            "the only lines at which threads may be stopped");
+    private static final Parameter<ProgramSettings.Switches> SWITCHES = Parameter.of(
+            "switches",
+            new UnionType<>(
+                    ValueTypes.oneOf(ImmutableMap.of(
+                            "at-waits",
+                            ProgramSettings.Switches.AT_WAITS,
+                            "anywhere",
+                            ProgramSettings.Switches.ANYWHERE)),
+                    RecordType.of(
+                            "a mapping such as {at: [peer.py:12]}",
+                            Parameters.of(LINES),
+                            values -> new ProgramSettings.Switches(
+                                    !values.get(LINES).isEmpty(), values.get(LINES)))),
+            "at-waits",
+            "where threads switch: at-waits, anywhere, or {at: [FILE:LINE]}");
+    private static final Parameter<ProgramSettings.Hash> HASH = Parameter.of(
+            "hash",
+            ValueTypes.oneOf(ProgramSettings.Hash.class),
+            "shared",
+            "own: hash() of a string differs between processes");
+    private static final Parameter<Optional<LinePattern>> MESSAGE_TYPE = Parameter.of(
+            "message-type",
+            ValueTypes.maybe(WatchFormat.PATTERN.where(ProgramFormat::withGroup)),
+            "regular expression whose first group is the type of a message");
+
+    public static final Parameters KEYS = Parameters.of(
+            COMMAND,
+            FOLDER,
+            CWD,
+            INPUT,
+            WRITES,
+            DISK,
+            WATCH,
+            HANDOVER,
+            EXCEPTIONS,
+            EDITION,
+            SWITCHES,
+            HASH,
+            MESSAGE_TYPE);
+
+    private ProgramFormat() {}
+
+    private static String place(String text) {
+        checkArgument(text.matches(".+:[0-9]+"), "expected a file and a line, such as peer.py:12");
+        return text;
+    }
+
+    private static LinePattern withGroup(LinePattern pattern) {
+        checkArgument(
+                pattern.groups() > 0, pattern.problem().orElse("mark the type with parentheses, as in 'kind=(\\w+)'"));
+        return pattern;
+    }
+
+    static boolean hasPrograms(Scope scope) {
+        return scope.algorithms().stream().anyMatch(ProgramFormat::isProgram);
+    }
+
+    static boolean isProgram(Algorithm<?, ?, ?> algorithm) {
+        return algorithm.config() == ProgramSettings.class;
+    }
+
+    /** The configuration of a group, after its files and placeholders have been checked for each node. */
+    static Optional<ProgramSettings> config(
+            Values values, Tree.Mapping mapping, ImmutableMap<Address, Integer> nodes, Scope scope) {
+        if (scope.isLive() || !scope.files().allowsPrograms()) {
+            return scope.refuse(
+                    mapping.keyPlace(PYTHON),
+                    "Python programs run only from a scenario file, in the simulator on your own machine");
+        }
+        String folder = ProgramPaths.rebase(mapping, FOLDER.name());
+        Optional<String> path = scope.files().locate(folder);
+        Optional<Template> cwd = values.get(CWD);
+        if (path.isEmpty()) {
+            return scope.refuse(mapping.valuePlace(FOLDER.name()), "no such directory: '" + folder + "'");
+        }
+        check(
+                cwd.stream().toList(),
+                mapping.valuePlace(CWD.name()),
+                nodes,
+                scope,
+                directory -> checkArgument(
+                        scope.files().locate(within(folder, directory)).isPresent(),
+                        "no such directory: '%s'",
+                        within(folder, directory)));
+        List<Template> facts = values.get(WATCH).stream()
+                .flatMap(rule -> rule.values().values().stream())
+                .toList();
+        check(
+                ImmutableList.of(values.get(COMMAND)),
+                mapping.valuePlace(PYTHON),
+                nodes,
+                scope,
+                line -> Language.PYTHON.fileIn(line).ifPresent(file -> requireFile(within(folder, file), scope)));
+        check(values.get(INPUT), mapping.valuePlace(INPUT.name()), nodes, scope, line -> {});
+        check(facts, mapping.valuePlace(WATCH.name()), nodes, scope, fact -> {});
+        return Optional.of(new ProgramSettings(
+                Language.PYTHON,
+                values.get(COMMAND),
+                path.get(),
+                cwd,
+                values.get(INPUT),
+                values.get(WRITES),
+                values.get(DISK),
+                values.get(WATCH),
+                values.get(HANDOVER),
+                values.get(EXCEPTIONS),
+                values.get(EDITION),
+                values.get(SWITCHES),
+                values.get(HASH),
+                values.get(MESSAGE_TYPE)));
+    }
+
+    private static String within(String folder, String file) {
+        return folder.equals(".") ? file : ScenarioTree.beside(folder + "/", file);
+    }
+
+    private static void check(
+            List<Template> templates,
+            SourceRange place,
+            ImmutableMap<Address, Integer> nodes,
+            Scope scope,
+            Consumer<String> check) {
+        ToIntFunction<String> port = name -> {
+            checkArgument(
+                    scope.nodes(name).equals(Optional.of(ImmutableList.of(Group.address(name)))),
+                    "{port:%s} needs the name of a single node",
+                    name);
+            return 0;
+        };
+        try {
+            templates.forEach(template ->
+                    nodes.forEach((node, number) -> check.accept(template.expand(node.host(), number, port))));
+        } catch (IllegalArgumentException e) {
+            scope.refuse(place, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void requireFile(String file, Scope scope) {
+        try {
+            scope.files().read(file);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read the program '" + file + "'", e);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dsim.scenarios.program;
+
+import java.util.Optional;
+
+/** A language in which programs are written. The part that starts processes is its {@code Launcher}. */
+public enum Language {
+    PYTHON("python", "Python", ".py") {
+        @Override
+        public Optional<String> fileIn(String commandLine) {
+            PythonCommand command = PythonCommand.parse(commandLine);
+            return command.module().isEmpty() ? Optional.of(command.file()) : Optional.empty();
+        }
+    };
+
+    private final String key;
+    private final String title;
+    private final String extension;
+
+    Language(String key, String title, String extension) {
+        this.key = key;
+        this.title = title;
+        this.extension = extension;
+    }
+
+    /** The key of a group that has the command line. */
+    public String key() {
+        return key;
+    }
+
+    /** The name in a sentence. */
+    public String title() {
+        return title;
+    }
+
+    /** How the names of source files end. */
+    public String extension() {
+        return extension;
+    }
+
+    /**
+     * Parses a command line.
+     *
+     * @return the file that it starts; empty if only the launcher can find it, as for a module
+     * @throws IllegalArgumentException if it is no command line of this language
+     */
+    public abstract Optional<String> fileIn(String commandLine);
+}

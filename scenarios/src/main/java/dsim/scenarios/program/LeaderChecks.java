@@ -1,0 +1,73 @@
+package dsim.scenarios.program;
+
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.check.Condition;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The conditions on {@link Leaders}, which receives each event before they do. */
+final class LeaderChecks {
+
+    private LeaderChecks() {}
+
+    static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
+        Predicate<Leaders> isSettled = leaders -> edition != ProgramSettings.Edition.FIRST && leaders.haveAllExited();
+        Function<Leaders, Optional<Leaders.Objection>> objection =
+                leaders -> isSettled.test(leaders) ? leaders.objectionAtExit() : leaders.objection();
+        return Condition.reading(
+                state,
+                leaders -> objection.apply(leaders).isEmpty(),
+                leaders -> objection
+                        .apply(leaders)
+                        .map(Leaders.Objection::text)
+                        .orElseGet(() -> isSettled.test(leaders)
+                                ? "all programs knew the same leader when they exited"
+                                : leaders.description() + ", and all live nodes know it"),
+                leaders -> objection.apply(leaders).map(Leaders.Objection::node));
+    }
+
+    static Condition two(Leaders state) {
+        return Condition.reading(
+                state, leaders -> second(leaders).isPresent(), Leaders::description, LeaderChecks::second);
+    }
+
+    static Condition atMostOne(Leaders leaders, Deployment<ProgramSettings> run) {
+        long handover = run.groups().stream()
+                .map(Deployment.NodeGroup::config)
+                .filter(config -> !config.watch().isEmpty())
+                .mapToLong(config -> config.handover().toNanos())
+                .max()
+                .orElse(run.config().handover().toNanos());
+        return Condition.of(
+                new LatestEvent(),
+                latest -> latest.nanos - leaders.overlapSinceNanos().orElse(latest.nanos) <= handover,
+                latest -> leaders.description()
+                        + leaders.overlapSinceNanos()
+                                .map(since -> " since " + seconds(since))
+                                .orElse("") + "; " + seconds(handover) + " are allowed for a handover",
+                latest -> second(leaders));
+    }
+
+    private static Optional<Address> second(Leaders leaders) {
+        return leaders.holders().stream().skip(1).findFirst();
+    }
+
+    private static String seconds(long nanos) {
+        return Numbers.fixed(nanos / 1e9, 3) + " s";
+    }
+
+    private static final class LatestEvent implements TraceSink {
+
+        private long nanos;
+
+        @Override
+        public void on(TraceEvent event) {
+            nanos = event.timeNanos();
+        }
+    }
+}

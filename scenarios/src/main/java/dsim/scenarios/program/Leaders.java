@@ -1,0 +1,181 @@
+package dsim.scenarios.program;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithms.election.ElectionObservation;
+import dsim.check.RoleTracker;
+import dsim.trace.TraceEvent;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The role {@code leader} among programs, and among the actors that elect with them. Identities are texts that are compared by
+ * their words and numbers, so {@code (20, 1234567)} is {@code 20/1234567}. Dead and paused nodes neither lead nor follow.
+ */
+final class Leaders implements RoleTracker {
+
+    private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9]+");
+
+    /** A reason why the nodes do not agree. */
+    record Objection(Address node, String text) {}
+
+    /** An identity is still known when its node is down. */
+    private final Map<Address, String> ids = new LinkedHashMap<>();
+
+    /** The leader of each node that is up and takes part. */
+    private final Map<Address, String> accepted = new LinkedHashMap<>();
+
+    /** The last leader of each program that has exited with status 0, except leaders that a node has given up since. */
+    private final Map<Address, String> exited = new LinkedHashMap<>();
+
+    private final Set<Address> paused = new HashSet<>();
+    private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
+
+    @Override
+    public void on(TraceEvent event) {
+        Address node = event.node();
+        switch (event.kind()) {
+            case OBSERVATION -> observe(node, event.subject());
+            case CRASH -> accepted.remove(node);
+            case PAUSE -> paused.add(node);
+            case START, RESUME -> paused.remove(node);
+            default -> {}
+        }
+        String leader = accepted.get(node);
+        if (leader != null && !paused.contains(node) && isSelf(leader, node)) {
+            leadingSinceNanos.putIfAbsent(node, event.timeNanos());
+        } else {
+            leadingSinceNanos.remove(node);
+        }
+    }
+
+    private void observe(Address node, Object observation) {
+        if (observation instanceof ProgramObservation.HasId has) {
+            ids.put(node, normalized(has.id()));
+        } else if (observation instanceof ProgramObservation.KnowsLeader knows) {
+            accept(node, normalized(knows.leader()));
+        } else if (observation instanceof ProgramObservation.Exited exit) {
+            String leader = accepted.remove(node);
+            if (leader != null && exit.status() == 0) {
+                exited.put(node, leader);
+            }
+        } else if (observation instanceof ElectionObservation.Withdrew) {
+            accepted.remove(node);
+        } else if (observation instanceof ElectionObservation.Joined joined) {
+            ids.put(node, joined.self().toString());
+            accepted.put(node, WatchRule.NONE);
+        } else if (observation instanceof ElectionObservation.BecameLeader) {
+            accepted.put(node, WatchRule.SELF);
+        } else if (observation instanceof ElectionObservation.AcceptedLeader follows) {
+            accepted.put(node, follows.leader().toString());
+        } else if (observation instanceof ElectionObservation) {
+            accepted.put(node, WatchRule.NONE);
+        }
+    }
+
+    private void accept(Address node, String leader) {
+        exited.remove(node);
+        String former = accepted.put(node, leader);
+        if (former != null && !former.equals(leader) && !former.equals(WatchRule.NONE)) {
+            exited.entrySet().removeIf(each -> names(former, each.getKey()) && isSelf(each.getValue(), each.getKey()));
+        }
+    }
+
+    private boolean isSelf(String leader, Address node) {
+        return leader.equals(WatchRule.SELF) || names(leader, node);
+    }
+
+    private static String normalized(String id) {
+        String words = PUNCTUATION
+                .matcher(Ascii.toLowerCase(id))
+                .replaceAll(" ")
+                .trim()
+                .replace(' ', '/');
+        return words.isEmpty() ? WatchRule.NONE : words;
+    }
+
+    private boolean names(String id, Address node) {
+        return id.equals(ids.get(node)) || id.equals(normalized(node.host()));
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
+
+    @Override
+    public ImmutableList<Address> holders() {
+        return ImmutableList.copyOf(leadingSinceNanos.keySet());
+    }
+
+    /** Since when two nodes lead. */
+    Optional<Long> overlapSinceNanos() {
+        return leadingSinceNanos.values().stream().skip(1).findFirst();
+    }
+
+    /** Who leads, as a clause. */
+    String description() {
+        return description(holders());
+    }
+
+    private static String description(List<Address> leaders) {
+        return switch (leaders.size()) {
+            case 0 -> "no node leads";
+            case 1 -> leaders.get(0).host() + " leads";
+            default -> leaders.get(0).host() + " and " + leaders.get(1).host() + " both lead";
+        };
+    }
+
+    /** Empty if one node leads and all live nodes know it. */
+    Optional<Objection> objection() {
+        return objection(holders(), accepted);
+    }
+
+    /** Whether the election is over, because its programs have ended. */
+    boolean haveAllExited() {
+        return accepted.isEmpty() && !exited.isEmpty();
+    }
+
+    /** Empty if the programs knew the same leader, one of them, when they exited. */
+    Optional<Objection> objectionAtExit() {
+        return objection(
+                exited.entrySet().stream()
+                        .filter(each -> isSelf(each.getValue(), each.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                exited);
+    }
+
+    private Optional<Objection> objection(List<Address> leaders, Map<Address, String> opinions) {
+        if (leaders.size() != 1) {
+            return Optional.of(
+                    new Objection(leaders.isEmpty() ? TraceEvent.noNode() : leaders.get(1), description(leaders)));
+        }
+        Address leader = leaders.get(0);
+        String leaderId = ids.get(leader);
+        String expected = description(leaders) + (leaderId == null ? "" : " as " + leaderId);
+        for (Map.Entry<Address, String> follower : opinions.entrySet()) {
+            Address node = follower.getKey();
+            String id = follower.getValue();
+            if (node.equals(leader) || paused.contains(node) || id.equals(WatchRule.OTHER) || names(id, leader)) {
+                continue;
+            }
+            if (id.equals(WatchRule.NONE)) {
+                return Optional.of(new Objection(node, node.host() + " knows no leader"));
+            } else if (leaderId == null && !ids.containsValue(id)) {
+                leaderId = id; // the leader has not printed its identity: all followers must name the same one
+                expected = node.host() + " follows " + id;
+            } else if (!id.equals(leaderId)) {
+                return Optional.of(new Objection(node, node.host() + " follows " + id + ", but " + expected));
+            }
+        }
+        return Optional.empty();
+    }
+}

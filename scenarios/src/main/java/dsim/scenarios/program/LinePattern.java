@@ -1,0 +1,89 @@
+package dsim.scenarios.program;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Strings;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds lines that contain a text, literally or as a regular expression. Reports show any run of white space as one space, so a line
+ * also matches in that form.
+ */
+public final class LinePattern {
+
+    private final String text;
+    private final Pattern pattern;
+    private final Optional<String> syntaxError;
+    private final boolean countsSpaces;
+
+    private LinePattern(String text, Pattern pattern, Optional<String> syntaxError, boolean countsSpaces) {
+        this.text = text;
+        this.pattern = pattern;
+        this.syntaxError = syntaxError;
+        this.countsSpaces = countsSpaces;
+    }
+
+    /** A pattern. A text that is no regular expression matches only literally. */
+    public static LinePattern of(String text) {
+        try {
+            return new LinePattern(text, Pattern.compile(text), Optional.empty(), false);
+        } catch (PatternSyntaxException e) {
+            return new LinePattern(text, Pattern.compile(Pattern.quote(text)), Optional.of(e.getDescription()), false);
+        }
+    }
+
+    /** This pattern as an edition applies it. */
+    LinePattern in(ProgramSettings.Edition edition) {
+        return new LinePattern(text, pattern, syntaxError, edition == ProgramSettings.Edition.FIRST);
+    }
+
+    /** Why the text is no regular expression, and what to write instead. */
+    public Optional<String> problem() {
+        return syntaxError.map(
+                error -> "invalid regular expression (" + error + "): put \\ before ( [ { * + ? to mean the character");
+    }
+
+    /** The number of groups in parentheses. */
+    public int groups() {
+        return pattern.matcher("").groupCount();
+    }
+
+    boolean isIn(String line) {
+        return forms(line)
+                .anyMatch(form -> form.contains(text) || pattern.matcher(form).find());
+    }
+
+    /** What a group matches in a line; empty if it matches nothing. */
+    public String group(String line, int number) {
+        return forms(line)
+                .map(pattern::matcher)
+                .filter(Matcher::find)
+                .map(found -> Strings.nullToEmpty(found.group(number)))
+                .findFirst()
+                .orElse("");
+    }
+
+    private Stream<String> forms(String line) {
+        String shown = countsSpaces ? line : CharMatcher.whitespace().collapseFrom(line, ' ');
+        return shown.equals(line) ? Stream.of(line) : Stream.of(line, shown);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LinePattern that && text.equals(that.text) && countsSpaces == that.countsSpaces;
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

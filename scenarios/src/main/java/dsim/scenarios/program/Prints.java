@@ -1,0 +1,158 @@
+package dsim.scenarios.program;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithm.CheckDefinition;
+import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
+import dsim.check.Condition;
+import dsim.check.Trigger;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The checks {@code {prints: TEXT}} and {@code {never-prints: TEXT}} on the lines that programs print or log.
+ *
+ * @param nodes whose lines count; empty: any node
+ * @param times how many lines have to match at least
+ */
+public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes, int times)
+        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> {
+
+    public static final String DOC =
+            "a program has printed a matching line; 'each' demands it of a whole group, 'times' "
+                    + "several times, and 'never-prints' is the opposite";
+
+    private static final int NEAREST = 3;
+
+    /** Which of the nodes have to print the line. */
+    public enum Who {
+        ANY,
+        EACH,
+        NONE
+    }
+
+    /** The check as the expectations of a scenario hold it. */
+    public CheckDefinition<ProgramSettings> definition() {
+        String where = nodes.isEmpty()
+                ? ""
+                : nodes.stream()
+                        .map(Address::host)
+                        .collect(Collectors.joining(who == Who.EACH ? " and " : " or ", " on ", ""));
+        return new CheckDefinition<>(
+                (who == Who.NONE ? "never-prints '" : "prints '") + pattern + "'"
+                        + (times > 1 ? " " + times + " times" : "") + where,
+                DOC,
+                this);
+    }
+
+    @Override
+    public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
+        return new Matches(pattern.in(run.config().edition()), Optional.empty());
+    }
+
+    private final class Matches implements Condition {
+
+        private final LinePattern sought;
+
+        /** A line counts only if it is printed after the latest trigger. */
+        private final Optional<Trigger> since;
+
+        private final Map<Address, Integer> counts = new HashMap<>();
+        private final Map<Address, NearestLines> nearest = new HashMap<>();
+        private Optional<Address> printer = Optional.empty();
+        private String line = "";
+
+        Matches(LinePattern sought, Optional<Trigger> since) {
+            this.sought = sought;
+            this.since = since;
+        }
+
+        @Override
+        public Condition after(Trigger trigger) {
+            return trigger.equals(Trigger.CALM) ? this : new Matches(sought, Optional.of(trigger));
+        }
+
+        @Override
+        public void on(TraceEvent event) {
+            if (event.subject() instanceof ProgramObservation.Output output) {
+                onLine(event.node(), output.line());
+            } else if (since.isPresent() && since.get().isAt(event)) {
+                counts.clear();
+                printer = Optional.empty();
+            }
+        }
+
+        private void onLine(Address by, String text) {
+            Address counted = who == Who.EACH ? by : TraceEvent.noNode();
+            if (count(counted) >= times || !(nodes.isEmpty() || nodes.contains(by))) {
+                return;
+            } else if (sought.isIn(text)) {
+                counts.merge(counted, 1, Integer::sum);
+                printer = Optional.of(by);
+                line = text;
+            } else if (who != Who.NONE) {
+                nearest(counted).offer(text);
+            }
+        }
+
+        private int count(Address counted) {
+            return counts.getOrDefault(counted, 0);
+        }
+
+        private NearestLines nearest(Address counted) {
+            return nearest.computeIfAbsent(counted, any -> new NearestLines(sought, NEAREST));
+        }
+
+        /** A node that has too few lines. Where the lines of all count together, they are those of no node. */
+        private Optional<Address> lacking() {
+            return (who == Who.EACH ? nodes.stream() : Stream.of(TraceEvent.noNode()))
+                    .filter(node -> count(node) < times)
+                    .findFirst();
+        }
+
+        @Override
+        public boolean holds() {
+            return lacking().isPresent() == (who == Who.NONE);
+        }
+
+        @Override
+        public String explanation() {
+            return lacking()
+                    .map(this::shortfall)
+                    .orElseGet(() -> (who == Who.EACH ? "all have printed it, last " : "") + node().host()
+                            + (who == Who.EACH ? ": '" : " printed '") + line + "'");
+        }
+
+        private String shortfall(Address counted) {
+            String lines =
+                    count(counted) == 0 ? "no such line" : "only " + count(counted) + " of " + times + " such lines";
+            return (who == Who.EACH
+                            ? counted.host() + " printed " + lines
+                            : lines + (count(counted) > 1 ? " were" : " was") + " printed")
+                    + (who == Who.NONE || count(counted) > 0
+                            ? ""
+                            : nearest(counted).clause());
+        }
+
+        @Override
+        public Address node() {
+            return lacking()
+                    .filter(node -> who == Who.EACH)
+                    .or(() -> printer)
+                    .or(() -> nodes.stream().findFirst())
+                    .orElse(TraceEvent.noNode());
+        }
+
+        @Override
+        public ImmutableSet<TraceEvent.Kind> kinds() {
+            return STATE_CHANGES;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dsim.scenarios.program;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.algorithm.Aggregate;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.CheckDefinition;
+import dsim.algorithm.Deployment;
+import dsim.algorithm.MetricDefinition;
+import dsim.algorithm.Param;
+import dsim.algorithm.Sentences;
+import dsim.algorithms.election.ElectionMessages;
+import dsim.algorithms.gcd.GroupMessage;
+import dsim.check.Condition;
+import dsim.check.Property;
+import dsim.sim.socket.PayloadTransport;
+import dsim.trace.Payload;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes groups with {@code python:} as an algorithm: their action, checks, role and narration. */
+public final class ProgramAlgorithm {
+
+    /** The action {@code type}. */
+    public record Typed(
+            @Param("the line, with placeholders as in 'input'")
+            String line) {
+
+        /** Checks the placeholders. */
+        public Typed {
+            new Template(line).expand("", 1, node -> 0);
+        }
+    }
+
+    /** The check that every scenario with programs has. */
+    public static final CheckDefinition<ProgramSettings> NO_EXCEPTION = new CheckDefinition<>(
+            Programs.NO_EXCEPTION, "no thread of a program ends with an exception", (run, shared) -> noException(run));
+
+    private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
+
+    public static final Algorithm<ProgramSettings, Payload, Void> ALGORITHM =
+            Algorithm.<ProgramSettings, Payload, Void>named(
+                            "python", ProgramSettings.class, Payload.class, group -> context -> {
+                                throw new IllegalStateException("a program has no actor");
+                            })
+                    .summary("your own Python program, unchanged; 'dsim new python NAME' creates an example")
+                    .example("nodes: {p: {python: \"peer.py {6000+n}\", count: 4}}")
+                    .revision(2, "programs see times of files, locks, signals, epoll, SQLite and a restart as on Linux")
+                    .transport(config -> new PayloadTransport())
+                    .action(
+                            "type",
+                            "types a line on standard input",
+                            Typed.class,
+                            typed -> new Payload("Input", typed.line(), ByteString.empty(), false))
+                    .check(NO_EXCEPTION.name(), NO_EXCEPTION.doc(), NO_EXCEPTION.condition())
+                    .role("leader", "a live node whose last matching line says that it leads", LEADERS)
+                    .check(
+                            "leader-agreed",
+                            "one node leads and all live nodes know it",
+                            (run, shared) -> LeaderChecks.agreed(
+                                    shared.of(LEADERS), run.config().edition()))
+                    .check(
+                            "at-most-one-leader",
+                            "never two live leaders for longer than 'handover'",
+                            (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run))
+                    .check(
+                            "two-leaders",
+                            "two live nodes lead at once",
+                            (run, shared) -> LeaderChecks.two(shared.of(LEADERS)))
+                    .check(
+                            "agreement",
+                            "no two decisions for a key differ, also after a restart",
+                            run -> Property.agreement())
+                    .check(
+                            "same-order",
+                            "no two nodes deliver two messages in different orders",
+                            run -> Property.sameOrder())
+                    .check(
+                            "exactly-once",
+                            "every node that stayed up has delivered, once, what any node has delivered",
+                            run -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run)))
+                    .check(
+                            "mutual-exclusion",
+                            "no lock ever has two holders; a crash releases it",
+                            run -> Property.mutualExclusion())
+                    .metric(
+                            "election.messages",
+                            MetricDefinition.Unit.COUNT,
+                            "election messages by type; those to dead nodes separately",
+                            () -> new ElectionMessages(GroupMessage.COUNTED, ImmutableMap.of()))
+                    .narrator(new Sentences()
+                            .on(ProgramObservation.Printed.class, (node, printed) -> node + ": " + printed.line())
+                            .on(
+                                    ProgramObservation.Logged.class,
+                                    (node, logged) -> node + " > " + logged.file() + ": " + logged.line())
+                            .on(ProgramObservation.Raised.class, ProgramAlgorithm::raised)
+                            .on(
+                                    ProgramObservation.Preempted.class,
+                                    (node, preempted) -> node + " switches threads at " + preempted.place())
+                            .on(
+                                    ProgramObservation.Exited.class,
+                                    (node, exited) -> node + " exits with status " + exited.status())
+                            .on(
+                                    ProgramObservation.Waiting.class,
+                                    (node, waiting) -> waiting.places().isEmpty()
+                                            ? ""
+                                            : node + " still waits at " + String.join(", ", waiting.places())))
+                    .details(event -> event.subject() instanceof ProgramObservation.Raised raised
+                            ? raised.stack()
+                            : ImmutableList.of())
+                    .build();
+
+    private ProgramAlgorithm() {}
+
+    /** The nodes whose lines can give a kind of fact. */
+    private static List<Address> reporting(WatchRule.Key fact, Deployment<ProgramSettings> run) {
+        return run.groups().stream()
+                .filter(group -> group.config().has(fact))
+                .flatMap(group -> group.nodes().stream())
+                .toList();
+    }
+
+    private static String raised(String node, ProgramObservation.Raised raised) {
+        return node + " raised " + raised;
+    }
+
+    private static Condition noException(Deployment<ProgramSettings> run) {
+        ImmutableSet<Address> judged = run.groups().stream()
+                .filter(group -> group.config().exceptions() == ProgramSettings.Exceptions.FAIL)
+                .flatMap(group -> group.nodes().stream())
+                .collect(ImmutableSet.toImmutableSet());
+        return Condition.until(
+                event -> event.subject() instanceof ProgramObservation.Raised raised && judged.contains(event.node())
+                        ? Optional.of(raised(event.node().host(), raised))
+                        : Optional.empty(),
+                () -> "no uncaught exception" + (judged.size() < run.nodes().size() ? " where none is allowed" : ""));
+    }
+}

@@ -1,0 +1,122 @@
+package dsim.scenarios.program;
+
+import com.google.common.collect.ImmutableList;
+import dsim.random.Rng;
+import dsim.random.Seed;
+import dsim.random.StreamKey;
+import dsim.scenarios.model.ProgramConfig;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The configuration of a group that runs a program.
+ *
+ * @param folder the absolute path against which the program and {@code cwd} are resolved
+ * @param cwd the working directory; empty: that of the program's file
+ * @param input the first lines of standard input
+ * @param handover how long two nodes may lead at once
+ * @param messageType finds the type in the text of a message, as its first group
+ */
+public record ProgramSettings(
+        Language language,
+        Template command,
+        String folder,
+        Optional<Template> cwd,
+        ImmutableList<Template> input,
+        Writes writes,
+        Disk disk,
+        ImmutableList<WatchRule> watch,
+        Duration handover,
+        Exceptions exceptions,
+        Edition edition,
+        Switches switches,
+        Hash hash,
+        Optional<LinePattern> messageType)
+        implements ProgramConfig {
+
+    /** How lines and messages are read. */
+    public enum Edition {
+        /** As in release 0.2.0, for its records: spaces count, a type is the first word, and a program that has exited knows no leader. */
+        FIRST,
+        SECOND
+    }
+
+    /**
+     * Where threads switch, besides where they wait.
+     *
+     * @param lines the only places, such as {@code peer.py:12}; empty: any
+     */
+    public record Switches(boolean arePreemptive, ImmutableList<String> lines) {
+
+        public static final Switches AT_WAITS = new Switches(false, ImmutableList.of());
+        public static final Switches ANYWHERE = new Switches(true, ImmutableList.of());
+    }
+
+    /** Which processes of a run have the same {@code hash()} of strings. */
+    public enum Hash {
+        SHARED,
+        OWN
+    }
+
+    /** This configuration for a Python file, without arguments or input. */
+    public ProgramSettings running(String otherFolder, String file) {
+        return new ProgramSettings(
+                Language.PYTHON,
+                new Template('"' + file + '"'),
+                otherFolder,
+                Optional.empty(),
+                ImmutableList.of(),
+                writes,
+                disk,
+                watch,
+                handover,
+                exceptions,
+                edition,
+                switches,
+                hash,
+                messageType);
+    }
+
+    boolean has(WatchRule.Key key) {
+        return watch.stream().anyMatch(rule -> rule.values().containsKey(key));
+    }
+
+    /** Whether the group departs from the default in this respect. */
+    public boolean varies(Variation variation) {
+        return switch (variation) {
+            case SWITCHES -> switches.arePreemptive();
+            case WRITES -> writes != Writes.WHOLE;
+            case HASH -> hash == Hash.OWN;
+        };
+    }
+
+    /** How the writes of a program arrive. */
+    public enum Writes {
+        WHOLE,
+        /** In two parts, cut at random. */
+        SPLIT,
+        /** Together with those that follow at once. */
+        MERGED,
+        /** As one of the others, which the seed draws. */
+        RANDOM;
+
+        /** What this means in a run. Half of the seeds keep writes whole, so that one bug of framing does not hide all others. */
+        public Writes in(Seed seed) {
+            return this == RANDOM
+                    ? new Rng(StreamKey.of(seed, "writes")).pick(ImmutableList.of(WHOLE, WHOLE, MERGED, SPLIT))
+                    : this;
+        }
+    }
+
+    /** Which nodes see the files that a program writes. */
+    public enum Disk {
+        OWN,
+        SHARED
+    }
+
+    /** What an uncaught exception means for {@code no-exception}. */
+    public enum Exceptions {
+        FAIL,
+        ALLOWED
+    }
+}

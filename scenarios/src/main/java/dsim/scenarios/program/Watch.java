@@ -1,0 +1,133 @@
+package dsim.scenarios.program;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Observation;
+import dsim.check.Operation;
+import dsim.check.Property;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Applies the rules of {@code watch:} to the lines of one process. */
+public final class Watch {
+
+    private static final int QUOTED = 120;
+
+    /** How programs print that a key has no value. */
+    private static final ImmutableSet<String> NO_VALUE = ImmutableSet.of("", "none", "None", "null");
+
+    private record Hold(String lock, String holder) {}
+
+    private final String group;
+    private final ProgramSettings config;
+    private final Function<Template, String> expand;
+    private final IdleRules idle;
+    private final Consumer<Observation> facts;
+    private final Set<Hold> holds = new LinkedHashSet<>();
+
+    /** The ids of the operations that have not ended, by their {@code op}. */
+    private final Map<String, Long> open = new HashMap<>();
+
+    private long operations;
+
+    /**
+     * Creates the watch of a process.
+     *
+     * @param expand fills the placeholders for its node
+     */
+    public Watch(
+            String group,
+            ProgramSettings config,
+            Function<Template, String> expand,
+            IdleRules idle,
+            Consumer<Observation> facts) {
+        this.group = group;
+        this.config = config;
+        this.expand = expand;
+        this.idle = idle;
+        this.facts = facts;
+    }
+
+    /** A node with a rule for the leader takes part from its start. If no rule can tell that it leads, its number does. */
+    public void onStart(int number) {
+        if (config.has(WatchRule.Key.LEADER)) {
+            facts.accept(new ProgramObservation.KnowsLeader(WatchRule.NONE));
+            Template self = new Template(WatchRule.SELF);
+            if (!config.has(WatchRule.Key.ID)
+                    && config.watch().stream()
+                            .noneMatch(rule -> self.equals(rule.values().get(WatchRule.Key.LEADER)))) {
+                facts.accept(new ProgramObservation.HasId(String.valueOf(number)));
+            }
+        }
+    }
+
+    /** For each kind of fact, the first rule that matches counts. */
+    public void onLine(String line) {
+        Set<WatchRule.Key> given = EnumSet.noneOf(WatchRule.Key.class);
+        for (WatchRule rule : config.watch()) {
+            ImmutableMap<WatchRule.Key, String> values = rule.read(line, config.edition(), expand);
+            if (values.isEmpty()) {
+                idle.onMiss(group, rule, line);
+            } else {
+                idle.onMatch(group, rule, config.edition());
+            }
+            values.forEach((key, value) -> {
+                if (key.isFact() && given.add(key)) {
+                    fact(key, value, values, Ascii.truncate(line, QUOTED, "..."))
+                            .ifPresent(facts);
+                }
+            });
+        }
+    }
+
+    private Optional<Observation> fact(
+            WatchRule.Key fact, String value, Map<WatchRule.Key, String> details, String line) {
+        String key = details.getOrDefault(WatchRule.Key.KEY, "");
+        String op = details.getOrDefault(WatchRule.Key.OP, "");
+        return switch (fact) {
+            case ID -> Optional.of(new ProgramObservation.HasId(value));
+            case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
+            case DECIDE -> Optional.of(new Property.Decided(key, value, line));
+            case DELIVER -> Optional.of(new Property.Delivered(value, line));
+            case ACQUIRE -> {
+                holds.add(new Hold(value, op));
+                yield Optional.of(new Property.Acquired(value, op, line));
+            }
+            case RELEASE -> {
+                holds.remove(new Hold(value, op));
+                yield Optional.of(new Property.Released(value, op, line));
+            }
+            case BEGIN -> {
+                open.put(op, ++operations);
+                yield Optional.of(
+                        value.equals(WatchRule.GET)
+                                ? new Operation.Read(operations, key)
+                                : put(key, details.getOrDefault(WatchRule.Key.VALUE, "")));
+            }
+            case END -> Optional.ofNullable(open.remove(op)).map(id -> new Operation.Done(id, stored(value)));
+            case KEY, VALUE, OP -> throw new AssertionError("no fact: " + fact);
+        };
+    }
+
+    private Operation put(String key, String value) {
+        return stored(value).isPresent()
+                ? new Operation.Write(operations, key, value)
+                : new Operation.Remove(operations, key);
+    }
+
+    private static Optional<String> stored(String value) {
+        return NO_VALUE.contains(value) ? Optional.empty() : Optional.of(value);
+    }
+
+    /** The end of a process releases its locks, as a crash does. */
+    public void onExit() {
+        holds.forEach(hold -> facts.accept(new Property.Released(hold.lock, hold.holder, "")));
+    }
+}

@@ -1,0 +1,24 @@
+package dsim.scenarios.program.process;
+
+import dsim.fault.FaultReport;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Calls checkers. They are Python files, whatever the language of the programs. */
+public interface CheckerLauncher {
+
+    /**
+     * As {@link Programs#check}.
+     *
+     * @param directory an empty one, for this call
+     * @param disks for each node, where its files and its working directory are
+     */
+    Optional<String> call(
+            Checker<?> checker, Path directory, List<Checker.Line> lines, FaultReport faults, Map<String, Object> disks)
+            throws IOException;
+}

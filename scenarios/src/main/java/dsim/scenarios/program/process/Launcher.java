@@ -1,0 +1,67 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.MoreCollectors;
+import dsim.random.Seed;
+import dsim.scenarios.program.Language;
+import dsim.sim.socket.ProgramException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedSet;
+
+/** Finds the files of programs in one language, and starts their processes. Thread safe. */
+public interface Launcher {
+
+    /**
+     * One start of a node.
+     *
+     * @param commandLine with the placeholders replaced
+     * @param hashNumber from 0; starts with different numbers should hash strings differently
+     * @param stacks a directory for the stacks of a process that does not answer
+     * @param setup what the process has to know before it runs, such as its host and its disk
+     */
+    record Start(
+            ProgramNode node,
+            String commandLine,
+            Seed seed,
+            int hashNumber,
+            Path stacks,
+            ImmutableMap<String, Object> setup) {}
+
+    static Launcher of(Language language) {
+        return Services.LAUNCHERS.stream()
+                .filter(launcher -> launcher.language() == language)
+                .collect(MoreCollectors.onlyElement());
+    }
+
+    Language language();
+
+    /**
+     * The version of the language, such as {@code 3.11.7}.
+     *
+     * @throws ProgramException if it is not installed
+     */
+    String version();
+
+    /**
+     * The files of the nodes of one group.
+     *
+     * @param typed the lines that the scenario types
+     */
+    SortedSet<Path> files(List<ProgramNode> group, List<String> typed) throws IOException;
+
+    /** The working directory of a node. */
+    Path cwd(ProgramNode node) throws IOException;
+
+    /**
+     * Prepares a run of these nodes.
+     *
+     * @return a new directory, which does not outlast dsim
+     * @throws ProgramException if a program cannot start
+     */
+    Path prepare(Seed seed, List<ProgramNode> nodes) throws IOException;
+
+    /** Starts a process, and gives it the setup. */
+    NodeProcess start(Start start) throws IOException;
+}

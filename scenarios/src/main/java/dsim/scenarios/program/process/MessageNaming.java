@@ -1,0 +1,82 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.trace.Payload;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Gives the messages of one process their types, as the keys of its group say. */
+final class MessageNaming {
+
+    /** Messages that begin with data, such as a user's name, would have a type each. */
+    private static final int TYPES_MAX = 64;
+
+    private static final int LENGTH_MAX = 32;
+    private static final String CONTINUED = "Continued";
+
+    private final ProgramSettings config;
+    private final ImmutableSet<String> typesInFaults;
+    private final Set<String> firstWords = new HashSet<>();
+    private final Set<String> types = new HashSet<>();
+
+    MessageNaming(ProgramSettings config, ImmutableSet<String> typesInFaults) {
+        this.config = config;
+        this.typesInFaults = typesInFaults;
+    }
+
+    /** The types of the single messages that faults name. */
+    static ImmutableSet<String> typesIn(FaultSchedule faults) {
+        ImmutableSet.Builder<String> types = ImmutableSet.builder();
+        for (FaultSchedule.Entry entry : faults.entries()) {
+            if (entry.fault() instanceof Fault.LoseMessage lose) {
+                types.add(lose.message().type());
+            } else if (entry.fault() instanceof Fault.DelayMessage delay) {
+                types.add(delay.message().type());
+            }
+        }
+        return types.build();
+    }
+
+    Payload of(byte[] bytes, boolean isDatagram) {
+        Payload plain = Payloads.of(bytes, isDatagram);
+        String firstWord = limited(plain.type(), firstWords);
+        String type = Payloads.textOf(bytes).map(text -> type(text, firstWord)).orElse(firstWord);
+        return new Payload(type, plain.text(), plain.bytes(), isDatagram, firstWord);
+    }
+
+    /** A fault that was written for release 0.2.0 names a message by its first word, which therefore remains its type. */
+    private String type(String text, String firstWord) {
+        boolean keepsFirstWord = config.edition() == ProgramSettings.Edition.FIRST || typesInFaults.contains(firstWord);
+        return config.messageType()
+                .map(pattern ->
+                        Ascii.truncate(pattern.group(text, 1), LENGTH_MAX, "").replaceAll("\\W", "_"))
+                .filter(found -> !found.isEmpty())
+                .or(() -> keepsFirstWord ? Optional.empty() : Optional.of(TypeByValue.of(text)))
+                .map(found -> limited(found, types))
+                .orElse(firstWord);
+    }
+
+    private static String limited(String type, Set<String> known) {
+        if (known.size() < TYPES_MAX) {
+            known.add(type);
+        }
+        return known.contains(type) ? type : Payloads.UNNAMED;
+    }
+
+    /** The two parts of a write. The first has the type of the whole. */
+    ImmutableList<Payload> split(byte[] bytes, int cut) {
+        Payload whole = of(bytes, false);
+        Payload first = Payloads.of(Arrays.copyOf(bytes, cut), false);
+        Payload rest = Payloads.of(Arrays.copyOfRange(bytes, cut, bytes.length), false);
+        return ImmutableList.of(
+                new Payload(whole.type(), first.text(), first.bytes(), false, whole.digestType()),
+                new Payload(CONTINUED, rest.text(), rest.bytes(), false));
+    }
+}

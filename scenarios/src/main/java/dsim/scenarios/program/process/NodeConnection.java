@@ -1,0 +1,110 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The connection to the process of one node: lines of words. See {@code channel.py}. */
+public final class NodeConnection implements AutoCloseable {
+
+    private static final int LINE_BYTES_MAX = 4 << 20;
+    private static final Splitter WORDS = Splitter.on(' ');
+
+    private final NodeProcess process;
+    private final Duration stepLimit;
+    private final StringBuilder unsent = new StringBuilder();
+    private final ByteBuffer received = ByteBuffer.allocate(1 << 14).flip();
+
+    /** How long the current step has taken the process. The time in which dsim prints does not count. */
+    private long waitedNanos;
+
+    private boolean hasLocks;
+
+    public NodeConnection(NodeProcess process, Duration stepLimit) {
+        this.process = process;
+        this.stepLimit = stepLimit;
+    }
+
+    /** A text as one word. */
+    public static String encode(String text) {
+        return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String decode(String word) {
+        return new String(HexFormat.of().parseHex(word), StandardCharsets.UTF_8);
+    }
+
+    NodeProcess process() {
+        return process;
+    }
+
+    /** Queues a line until the next {@link #receive}. */
+    public void send(Object... words) {
+        Joiner.on(' ').appendTo(unsent, words).append('\n');
+    }
+
+    void beginStep() {
+        waitedNanos = 0;
+    }
+
+    /**
+     * The words of the next line.
+     *
+     * @throws SocketTimeoutException if the step takes too long
+     * @throws IOException if the process has ended
+     */
+    public List<String> receive() throws IOException {
+        flush();
+        StringBuilder line = new StringBuilder();
+        for (char next = read(); next != '\n'; next = read()) {
+            if (line.append(next).length() > LINE_BYTES_MAX) {
+                throw new IOException("a line of the process is too long");
+            }
+        }
+        return WORDS.splitToList(line);
+    }
+
+    /** Sends the queued lines. */
+    public void flush() throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(unsent.toString().getBytes(StandardCharsets.US_ASCII));
+        unsent.setLength(0);
+        while (bytes.hasRemaining()) {
+            long begun = System.nanoTime();
+            process.write(bytes, timeLeft());
+            waitedNanos += System.nanoTime() - begun;
+        }
+    }
+
+    private char read() throws IOException {
+        if (!received.hasRemaining()) {
+            long begun = System.nanoTime();
+            process.read(received.clear(), timeLeft());
+            received.flip();
+            waitedNanos += System.nanoTime() - begun;
+        }
+        return (char) received.get();
+    }
+
+    private Duration timeLeft() throws SocketTimeoutException {
+        if (waitedNanos > stepLimit.toNanos()) {
+            throw new SocketTimeoutException();
+        }
+        return stepLimit.minusNanos(waitedNanos);
+    }
+
+    /** Lets {@link #close} wait until the kernel has released the locks of the process. */
+    void awaitEndAtClose() {
+        hasLocks = true;
+    }
+
+    @Override
+    public void close() {
+        process.kill(hasLocks);
+    }
+}

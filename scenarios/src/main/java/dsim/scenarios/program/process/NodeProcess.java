@@ -1,0 +1,40 @@
+package dsim.scenarios.program.process;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The process of one node, as a stream of bytes in each direction. */
+public interface NodeProcess {
+
+    /**
+     * Writes at least one byte.
+     *
+     * @throws SocketTimeoutException if that takes longer than the limit
+     */
+    void write(ByteBuffer bytes, Duration limit) throws IOException;
+
+    /**
+     * Reads at least one byte.
+     *
+     * @throws SocketTimeoutException if that takes longer than the limit
+     * @throws EOFException if the process has ended
+     */
+    void read(ByteBuffer into, Duration limit) throws IOException;
+
+    /** Ends a process that does not answer, and finds the line that was running. */
+    Optional<String> terminate();
+
+    /** What has run, for a sentence such as "... was killed". */
+    String description();
+
+    /**
+     * Kills the process.
+     *
+     * @param awaitsEnd whether to wait until the kernel has released its locks, which others may want next
+     */
+    void kill(boolean awaitsEnd);
+}

@@ -1,0 +1,197 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.PythonCommand;
+import dsim.scenarios.program.Template;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.Program;
+import dsim.sim.socket.ProgramException;
+import dsim.sim.socket.SocketEvent;
+import dsim.trace.Payload;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** One process of a program, in lock step with the simulation. See {@code node.py}. */
+final class NodeProgram implements Program {
+
+    /** How long a program may compute in real time before all its threads wait. */
+    private static final Duration STEP_LIMIT = Duration.ofSeconds(20);
+
+    private final RunState run;
+    private final ProgramNode node;
+    private final Machine machine;
+    private final NodeConnection process;
+    private final SocketCalls sockets;
+    private final ProgramOutput output;
+    private List<String> unread = ImmutableList.of();
+    private boolean hasRun;
+
+    NodeProgram(RunState run, ProgramNode node, Machine machine) throws IOException {
+        this.run = run;
+        this.node = node;
+        this.machine = machine;
+        Launcher.Start start = new Launcher.Start(
+                node, expand(node.config().command()), run.seed(), run.nextHashNumber(node), run.stacks(), setup());
+        this.process = new NodeConnection(node.launcher().start(start), STEP_LIMIT);
+        this.sockets = new SocketCalls(machine, process, run.writes(node), run.naming(node));
+        this.output = new ProgramOutput(run, node, machine, this::expand);
+        node.config().input().forEach(this::type);
+    }
+
+    private ImmutableMap<String, Object> setup() throws IOException {
+        return ImmutableMap.<String, Object>builder()
+                .put("cwd", node.launcher().cwd(node).toString())
+                .put("disk", run.disk(node, machine.disksLost()).toString())
+                .put("shared", node.config().disk() == ProgramSettings.Disk.SHARED)
+                .put(
+                        "restarted",
+                        String.valueOf(run.sinceFirstStart(node, machine).toNanos()))
+                .put("preemptive", node.config().switches().arePreemptive())
+                .put("switches", node.config().switches().lines())
+                .put("host", machine.host().name())
+                .put("ip", machine.host().ip())
+                .put("seed", Long.toUnsignedString(machine.random("process").nextLong()))
+                .buildOrThrow();
+    }
+
+    private String expand(Template template) {
+        try {
+            return template.expand(node.name(), node.number(), this::portOf);
+        } catch (IllegalArgumentException e) {
+            throw new ProgramException(node.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private int portOf(String other) {
+        return machine.host().firstPortOf(other).orElseGet(() -> {
+            run.warn(node, "{port:" + other + "} is 0, since " + other + " has not bound a port yet");
+            return 0;
+        });
+    }
+
+    private void type(Template line) {
+        process.send("typed", NodeConnection.encode(expand(line)));
+    }
+
+    @Override
+    public void onEvent(SocketEvent event) {
+        sockets.report(event);
+    }
+
+    @Override
+    public void onAction(Object action) {
+        type(new Template(((Payload) action).text()));
+    }
+
+    @Override
+    public void run() {
+        if (!hasRun) {
+            hasRun = true;
+            output.onStart();
+        }
+        Instant now = machine.now();
+        process.send("run", machine.uptime().toNanos(), now.getEpochSecond(), now.getNano());
+        step();
+    }
+
+    @Override
+    public void onEndOfRun() {
+        process.send("end");
+        step();
+    }
+
+    /** Executes the commands of the process up to the last one of this step. */
+    private void step() {
+        process.beginStep();
+        try {
+            boolean isRunning = true;
+            while (isRunning) {
+                List<String> words = process.receive();
+                isRunning = execute(words.get(0), words.subList(1, words.size()));
+            }
+        } catch (SocketTimeoutException e) {
+            throw machine.limitReached(
+                    node.name() + " ran for " + STEP_LIMIT.toSeconds() + " s of real time without waiting"
+                            + process.process()
+                                    .terminate()
+                                    .map(place -> ", at " + place)
+                                    .orElse("")
+                            + ": an endless loop, or a call that blocks outside the simulation");
+        } catch (IOException e) {
+            throw new ProgramException(
+                    process.process().description() + " was killed or has crashed, so the run has no result", e);
+        }
+    }
+
+    /** Returns whether more commands follow. */
+    private boolean execute(String command, List<String> words) {
+        switch (command) {
+            case "print" -> output.onLine(text(words, 0), text(words, 1));
+            case "exception" ->
+                machine.emit(new ProgramObservation.Raised(text(words, 0), text(words, 1), texts(words, 2)));
+            case "preempted" -> machine.emit(new ProgramObservation.Preempted(text(words, 0)));
+            case "warning" -> run.warn(node, text(words, 0));
+            case "read" -> run.onRead(Path.of(text(words, 0)));
+            case "lost" -> sockets.reportLoss(words);
+            case "port" -> sockets.reportPort(words);
+            case "locks" -> process.awaitEndAtClose();
+            case "missing" ->
+                throw new ProgramException(node.name() + ": Python finds no module '"
+                        + PythonCommand.parse(node.commandLine()).module()
+                        + "' to run, in the working directory, on PYTHONPATH or installed");
+            case "clock" -> machine.adjustClock(Duration.ofNanos(Long.parseLong(words.get(0))));
+            case "limit" -> throw machine.limitReached(node.name() + " " + text(words, 0));
+            case "unsupported" ->
+                throw new ProgramException(node.name() + ": " + text(words, 1) + ": " + text(words, 0)
+                        + " is not supported in the simulator");
+            case "broken" ->
+                throw new IllegalStateException("the shim of " + node.name() + " failed: " + text(words, 0));
+            case "waiting" -> {
+                machine.emit(new ProgramObservation.Waiting(texts(words, 0)));
+                return false;
+            }
+            case "idle", "exit" -> {
+                sockets.flush();
+                unread = words.subList(1, words.size());
+                endStep(command.equals("exit"), Long.parseLong(words.get(0)));
+                return false;
+            }
+            default -> sockets.execute(command, words);
+        }
+        return true;
+    }
+
+    private void endStep(boolean hasExited, long statusOrDeadline) {
+        if (hasExited) {
+            output.onExit((int) statusOrDeadline);
+            machine.exit();
+        } else if (statusOrDeadline >= 0) {
+            machine.wakeAt(Duration.ofNanos(statusOrDeadline));
+        }
+    }
+
+    private static String text(List<String> words, int index) {
+        return NodeConnection.decode(words.get(index));
+    }
+
+    private static ImmutableList<String> texts(List<String> words, int from) {
+        return words.stream().skip(from).map(NodeConnection::decode).collect(ImmutableList.toImmutableList());
+    }
+
+    @Override
+    public boolean hasUnread(int socket) {
+        return unread.contains(String.valueOf(socket));
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

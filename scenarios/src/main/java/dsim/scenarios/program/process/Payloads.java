@@ -1,0 +1,152 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import dsim.actor.ByteString;
+import dsim.algorithms.pickle.PickleLimits;
+import dsim.algorithms.pickle.PickleReader;
+import dsim.algorithms.pickle.PythonText;
+import dsim.codec.MalformedMessageException;
+import dsim.trace.Payload;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Names the messages of programs by their content: by a field such as {@code type}, else by the path of an HTTP request, else by
+ * the first word of the text, JSON or pickle. A length before it is skipped. These names enter the digest, while
+ * reports show those of {@link MessageNaming}. Nothing is executed.
+ */
+final class Payloads {
+
+    static final String UNNAMED = "Data";
+
+    private static final int EXAMINED = 4096;
+    private static final int SHOWN = 160;
+    private static final int SHOWN_BYTES = 32;
+
+    /** The patterns read bytes as characters of ISO 8859-1. */
+    private static final Pattern PICKLE =
+            Pattern.compile("(?s)^.{0,16}?(?=\\x80[\\x02\\x03][\\]}()XUNKMJc]|\\x80[\\x04\\x05]\\x95)");
+
+    private static final Pattern PICKLED_TEXT = Pattern.compile("(?s)\\x8c(.)|X(.)\\x00\\x00\\x00");
+    private static final Pattern LENGTH =
+            Pattern.compile("(?s)^(?:\\x00{6}..|..\\x00{6}|\\x00\\x00..|..\\x00\\x00|[\\x00-\\x08].)");
+    private static final Pattern BITCOIN =
+            Pattern.compile("(?s)^.{4}(?=[a-z0-9\\x00]{11}\\x00.{8})([a-z][a-z0-9]{1,10})\\x00");
+    private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\x0e-\\x1a\\x7f\\ufffd]");
+
+    /** Neither a hash nor a part of a number, date or UUID. */
+    static final String WORD = "(?<![\\w-])(?![0-9a-f]{8,}\\b)([A-Za-z]\\w{1,31})\\b";
+
+    private static final String HTTP_REQUEST = "[A-Z]{3,7} \\S+ HTTP/1";
+    private static final String HTTP_START = HTTP_REQUEST + "|HTTP/1";
+    private static final Pattern HTTP_HEAD = Pattern.compile("(?s)(?:" + HTTP_START + ").*\r\n\r\n");
+
+    /** Where a message states its type. */
+    private static final ImmutableList<Pattern> STATED = patterns(
+            "(?i)[\"'](?:(?:m|msg|message|request|req)_?)?(?:type|kind|cmd|command|action|method|op|operation|event|rpc|verb)[\"'][:,]"
+                    + " ?[\"']"
+                    + WORD,
+            "<methodName>" + WORD,
+            "^(?=" + HTTP_REQUEST + ")[A-Z]+ [^ ?]*/([A-Za-z][A-Za-z_-]{1,31})[/? ]",
+            "^(?=" + HTTP_START + ")([A-Z]+)");
+
+    private static final ImmutableList<Pattern> GUESSED =
+            patterns("(?i)[\"'](?:msg|message|request|status|name)[\"']: ?[\"']" + WORD, WORD);
+
+    private Payloads() {}
+
+    static Payload of(byte[] bytes, boolean isDatagram) {
+        Optional<String> text = textOf(bytes);
+        Matcher bitcoin = BITCOIN.matcher(raw(bytes));
+        String type = text.map(Payloads::name).orElseGet(() -> bitcoin.find() ? bitcoin.group(1) : UNNAMED);
+        String shown = text.map(Payloads::shortened).orElseGet(() -> hex(bytes));
+        return new Payload(type, shown, ByteString.of(bytes), isDatagram);
+    }
+
+    /** Whether the bytes are the head of an HTTP message. Python writes the body separately. */
+    static boolean isHttpHead(byte[] bytes) {
+        return bytes.length <= EXAMINED
+                && HTTP_HEAD
+                        .matcher(new String(bytes, StandardCharsets.ISO_8859_1))
+                        .matches();
+    }
+
+    /** The content of a message as a text; empty if it is binary. */
+    static Optional<String> textOf(byte[] bytes) {
+        String raw = raw(bytes);
+        return text(raw).or(() -> pickle(raw)).or(() -> text(LENGTH.matcher(raw).replaceFirst("")));
+    }
+
+    private static String raw(byte[] bytes) {
+        return new String(bytes, 0, Math.min(bytes.length, EXAMINED), StandardCharsets.ISO_8859_1);
+    }
+
+    /** The type that a field, an XML-RPC method or an HTTP path states. */
+    static Optional<String> statedType(String text) {
+        return firstMatch(STATED, text);
+    }
+
+    private static String name(String text) {
+        return statedType(text).or(() -> firstMatch(GUESSED, text)).orElse(UNNAMED);
+    }
+
+    static ImmutableList<Pattern> patterns(String... expressions) {
+        return Stream.of(expressions).map(Pattern::compile).collect(ImmutableList.toImmutableList());
+    }
+
+    /** The first group of the first pattern that is found. */
+    static Optional<String> firstMatch(List<Pattern> patterns, String text) {
+        return patterns.stream()
+                .map(name -> name.matcher(text))
+                .filter(Matcher::find)
+                .map(found -> found.group(1).replace('-', '_'))
+                .findFirst();
+    }
+
+    private static Optional<String> text(String raw) {
+        String text = new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        boolean isBinary =
+                BINARY.matcher(text).region(0, Math.min(text.length(), SHOWN)).find();
+        return text.isEmpty() || isBinary ? Optional.empty() : Optional.of(text);
+    }
+
+    private static Optional<String> pickle(String raw) {
+        Matcher header = PICKLE.matcher(raw);
+        if (!header.find()) {
+            return Optional.empty();
+        }
+        String pickle = raw.substring(header.end());
+        try {
+            return Optional.of(PythonText.repr(
+                    PickleReader.read(PickleLimits.ofBytes(EXAMINED), pickle.getBytes(StandardCharsets.ISO_8859_1))));
+        } catch (MalformedMessageException e) {
+            return Optional.of(texts(pickle));
+        }
+    }
+
+    /** The short texts in a pickle that is too long, or contains objects. */
+    private static String texts(String pickle) {
+        List<String> texts = new ArrayList<>();
+        for (Matcher found = PICKLED_TEXT.matcher(pickle); found.find(); ) {
+            int end = Math.min(pickle.length(), found.end() + pickle.charAt(found.start() + 1));
+            text(pickle.substring(found.end(), end)).ifPresent(text -> texts.add("'" + text + "'"));
+        }
+        return "<" + String.join(", ", texts) + ">";
+    }
+
+    private static String shortened(String text) {
+        return PythonText.line(Ascii.truncate(text.strip(), SHOWN, "..."));
+    }
+
+    private static String hex(byte[] bytes) {
+        return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, SHOWN_BYTES))
+                + (bytes.length > SHOWN_BYTES ? "... (" + bytes.length + " bytes)" : "");
+    }
+}

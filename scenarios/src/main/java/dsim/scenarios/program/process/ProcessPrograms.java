@@ -1,0 +1,110 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.actor.Address;
+import dsim.fault.FaultReport;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.Variation;
+import dsim.sim.socket.Host;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.Program;
+import dsim.sim.socket.ProgramException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The programs of one run, as the rest of dsim sees them. */
+public final class ProcessPrograms implements Programs {
+
+    /** The entry in {@code META-INF/services}. */
+    public static final class Provider implements Programs.Provider {
+
+        @Override
+        public Programs open(Scenario scenario) {
+            return new ProcessPrograms(scenario);
+        }
+    }
+
+    private final Scenario scenario;
+    private final ImmutableList<ProgramNode> nodes;
+    private final RunState run;
+
+    /** Any node's sockets lead to what all nodes share. */
+    private Optional<Host> host = Optional.empty();
+
+    private ProcessPrograms(Scenario scenario) {
+        this.scenario = scenario;
+        this.nodes = ProgramNode.all(scenario);
+        this.run = new RunState(scenario.seed(), nodes, MessageNaming.typesIn(scenario.faults()));
+    }
+
+    @Override
+    public ImmutableMap<Address, Function<Machine, Program>> starters() {
+        return nodes.stream().collect(ImmutableMap.toImmutableMap(node -> Group.address(node.name()), this::starter));
+    }
+
+    private Function<Machine, Program> starter(ProgramNode node) {
+        Function<Machine, Program> factory = run.factory(node);
+        return machine -> {
+            host = Optional.of(machine.host());
+            return factory.apply(machine);
+        };
+    }
+
+    @Override
+    public Optional<String> check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults) {
+        try {
+            Map<String, Object> disks = new LinkedHashMap<>();
+            for (ProgramNode node : nodes) {
+                disks.put(
+                        node.name(),
+                        ImmutableMap.of(
+                                "disk",
+                                run.latestDisk(node).toString(),
+                                "cwd",
+                                node.launcher().cwd(node).toString()));
+            }
+            return Services.CHECKERS.call(checker, run.newDirectory(), lines, faults, disks);
+        } catch (IOException e) {
+            throw new ProgramException("the checker " + checker.file() + " cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Findings findings() {
+        ImmutableList<String> idle = run.idleRules().warnings();
+        ImmutableList.Builder<String> warnings =
+                ImmutableList.<String>builder().addAll(idle).addAll(run.warnings());
+        host.ifPresent(any -> warnings.addAll(any.strayDatagrams()));
+        ImmutableList<Path> unhashed = run.unhashedFiles(scenario);
+        int count = unhashed.size();
+        if (count > 0) {
+            warnings.add("the programs read " + unhashed.get(0).getFileName()
+                    + (count > 1 ? " and " + (count - 1) + " more" : "")
+                    + ", of which records have no hash: 'sweep' reuses no run, and 'replay' cannot name an edit");
+        }
+        return new Findings(
+                warnings.build(),
+                ImmutableMap.copyOf(Maps.filterValues(
+                        ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, idle.size()), each -> each > 0)),
+                Stream.of(Variation.values())
+                        .filter(variation ->
+                                nodes.stream().noneMatch(node -> node.config().varies(variation)))
+                        .collect(ImmutableList.toImmutableList()));
+    }
+
+    @Override
+    public void close() {
+        run.close();
+    }
+}

@@ -1,0 +1,127 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Language;
+import dsim.sim.socket.ProgramException;
+import dsim.trace.Payload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the runs of a scenario depend on besides its text and seed.
+ *
+ * @param python the version of the interpreter
+ * @param files the SHA-256 of each file, by group and path, such as {@code p: bully.py}
+ */
+public record ProgramVersion(String python, ImmutableSortedMap<String, String> files) {
+
+    /**
+     * The present version; empty for a scenario without programs.
+     *
+     * @throws ProgramException if Python is missing, or a file cannot be read
+     */
+    public static Optional<ProgramVersion> of(Scenario scenario) {
+        if (!scenario.hasPrograms()) {
+            return Optional.empty();
+        }
+        SortedMap<String, String> hashes = Maps.transformValues(filesOf(scenario), ProgramVersion::hash);
+        return Optional.of(
+                new ProgramVersion(Launcher.of(Language.PYTHON).version(), ImmutableSortedMap.copyOf(hashes)));
+    }
+
+    /** The files that have a hash, by their keys in {@link #files}. */
+    static SortedMap<String, Path> filesOf(Scenario scenario) {
+        List<String> typed = scenario.workload().stream()
+                .map(action -> action.message() instanceof Payload line ? line.text() : "")
+                .toList();
+        SortedMap<String, Path> files = new TreeMap<>();
+        try {
+            for (List<ProgramNode> group : groupsAndCheckers(scenario)) {
+                Path folder = Path.of(group.get(0).config().folder()).toRealPath();
+                for (Path file : group.get(0).launcher().files(group, typed)) {
+                    files.put(group.get(0).group() + ": " + folder.relativize(file), file);
+                }
+            }
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+        return files;
+    }
+
+    private static List<List<ProgramNode>> groupsAndCheckers(Scenario scenario) {
+        ImmutableList<ProgramNode> nodes = ProgramNode.all(scenario);
+        List<List<ProgramNode>> all = new ArrayList<>(
+                Multimaps.asMap(Multimaps.index(nodes, ProgramNode::group)).values());
+        scenario.claims().stream()
+                .flatMap(claim -> Checker.of(claim).stream())
+                .forEach(checker ->
+                        all.add(List.of(ProgramNode.of(checker, nodes.get(0).config()))));
+        return all;
+    }
+
+    private static String hash(Path file) {
+        try {
+            return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static ProgramException unreadable(IOException cause) {
+        return new ProgramException("a file of the programs cannot be read: " + cause.getMessage(), cause);
+    }
+
+    public ImmutableMap<String, Object> json() {
+        return ImmutableMap.of("python", python, "files", files);
+    }
+
+    /** Parses the output of {@link #json}; empty for anything else. */
+    public static Optional<ProgramVersion> parse(@Nullable Object json) {
+        if (json instanceof Map<?, ?> fields
+                && fields.get("python") instanceof String python
+                && fields.get("files") instanceof Map<?, ?> files) {
+            SortedMap<String, String> hashes = new TreeMap<>();
+            files.forEach((file, hash) -> hashes.put(file.toString(), hash.toString()));
+            return Optional.of(new ProgramVersion(python, ImmutableSortedMap.copyOf(hashes)));
+        }
+        return Optional.empty();
+    }
+
+    public boolean sharesFileWith(ProgramVersion now) {
+        return files.keySet().stream().anyMatch(now.files::containsKey);
+    }
+
+    /** What is different now, one clause each. */
+    public ImmutableList<String> changesIn(ProgramVersion now) {
+        ImmutableSet.Builder<String> changes = ImmutableSet.builder();
+        MapDifference<String, String> difference = Maps.difference(files, now.files);
+        difference.entriesDiffering().keySet().forEach(file -> changes.add(path(file) + " was edited"));
+        difference.entriesOnlyOnLeft().keySet().forEach(file -> changes.add(path(file) + " is missing or unused"));
+        difference.entriesOnlyOnRight().keySet().forEach(file -> changes.add(path(file) + " is new"));
+        if (!python.equals(now.python)) {
+            changes.add("it was recorded with Python " + python + ", and this is Python " + now.python);
+        }
+        return changes.build().asList();
+    }
+
+    private static String path(String file) {
+        return file.substring(file.indexOf(' ') + 1);
+    }
+}

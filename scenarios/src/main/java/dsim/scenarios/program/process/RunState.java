@@ -1,0 +1,166 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
+import dsim.random.Seed;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.IdleRules;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.Program;
+import dsim.sim.socket.ProgramException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** What the programs of one run share: their disks, and the warnings. */
+public final class RunState implements AutoCloseable {
+
+    /** The metric that counts {@link #unhashedFiles}, if there are any. Such a run is never reused. */
+    public static final String UNHASHED = "files.unhashed";
+
+    private static final int WARNINGS_MAX = 20;
+    private static final int NAMES_MAX = 5;
+
+    private final Seed seed;
+    private final ImmutableSet<String> typesInFaults;
+
+    /** One for each language. The first has the disks. */
+    private final List<Path> directories = new ArrayList<>();
+
+    /** The nodes that each warning is about. */
+    private final Map<String, Set<String>> warnings = new LinkedHashMap<>();
+
+    private final IdleRules idleRules = new IdleRules();
+    private final Map<String, Integer> disksLost = new HashMap<>();
+    private final Map<String, Duration> firstStarts = new HashMap<>();
+    private final Set<Path> read = new LinkedHashSet<>();
+    private int startsWithOwnHash;
+
+    /**
+     * Prepares a run.
+     *
+     * @param typesInFaults the types of the single messages that faults name
+     * @throws ProgramException if a program cannot be started
+     */
+    RunState(Seed seed, List<ProgramNode> nodes, ImmutableSet<String> typesInFaults) {
+        this.seed = seed;
+        this.typesInFaults = typesInFaults;
+        try {
+            Multimaps.asMap(Multimaps.index(nodes, ProgramNode::launcher)).forEach(this::prepare);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void prepare(Launcher launcher, List<ProgramNode> nodes) {
+        try {
+            directories.add(launcher.prepare(seed, nodes));
+            Files.createDirectories(stacks());
+        } catch (IOException e) {
+            throw new ProgramException(launcher.language().title() + " cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    /** Starts the program of a node, at each start of the node. */
+    public Function<Machine, Program> factory(ProgramNode node) {
+        idleRules.add(node.group(), node.config());
+        return machine -> {
+            try {
+                return new NodeProgram(this, node, machine);
+            } catch (IOException e) {
+                throw new ProgramException("the program of " + node.name() + " cannot be started: " + e, e);
+            }
+        };
+    }
+
+    Seed seed() {
+        return seed;
+    }
+
+    /** Which way of hashing strings the next process of a node gets. */
+    int nextHashNumber(ProgramNode node) {
+        return node.config().hash() == ProgramSettings.Hash.OWN ? startsWithOwnHash++ : 0;
+    }
+
+    Path newDirectory() throws IOException {
+        return Files.createTempDirectory(directories.get(0), "checker-");
+    }
+
+    ProgramSettings.Writes writes(ProgramNode node) {
+        return node.config().writes().in(seed);
+    }
+
+    MessageNaming naming(ProgramNode node) {
+        return new MessageNaming(node.config(), typesInFaults);
+    }
+
+    IdleRules idleRules() {
+        return idleRules;
+    }
+
+    Path latestDisk(ProgramNode node) throws IOException {
+        return disk(node, disksLost.getOrDefault(node.name(), 0));
+    }
+
+    Path disk(ProgramNode node, int lost) throws IOException {
+        disksLost.put(node.name(), lost);
+        boolean isShared = node.config().disk() == ProgramSettings.Disk.SHARED;
+        return Files.createDirectories(directories.get(0).resolve(isShared ? "shared" : node.name() + "." + lost));
+    }
+
+    /** The directory in which a process writes its stacks, to a file that is named by its id. */
+    Path stacks() {
+        return directories.get(0).resolve("stacks");
+    }
+
+    /** How far the monotonic clock of a node has advanced from its first start to the present one. */
+    Duration sinceFirstStart(ProgramNode node, Machine machine) {
+        return machine.startedAt().minus(firstStarts.computeIfAbsent(node.name(), any -> machine.startedAt()));
+    }
+
+    void warn(ProgramNode node, String text) {
+        if (warnings.size() < WARNINGS_MAX || warnings.containsKey(text)) {
+            warnings.computeIfAbsent(text, any -> new LinkedHashSet<>()).add(node.name());
+        }
+    }
+
+    void onRead(Path file) {
+        read.add(file);
+    }
+
+    /** The user's files that the programs have read, but that their {@link ProgramVersion} does not cover. */
+    public ImmutableList<Path> unhashedFiles(Scenario scenario) {
+        if (read.isEmpty()) {
+            return ImmutableList.of();
+        }
+        Set<Path> hashed = ImmutableSet.copyOf(ProgramVersion.filesOf(scenario).values());
+        return ImmutableList.copyOf(Sets.difference(read, hashed));
+    }
+
+    public ImmutableList<String> warnings() {
+        ImmutableList.Builder<String> all = ImmutableList.builder();
+
+        warnings.forEach((text, nodes) -> all.add(String.join(", ", Iterables.limit(nodes, NAMES_MAX))
+                + (nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "") + ": " + text));
+        return all.build();
+    }
+
+    @Override
+    public void close() {
+        directories.forEach(Directories::remove);
+    }
+}

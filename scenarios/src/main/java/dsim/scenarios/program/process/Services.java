@@ -1,0 +1,17 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableList;
+import java.util.ServiceLoader;
+
+/** What the packages of the languages provide, through {@code META-INF/services}. */
+final class Services {
+
+    static final ImmutableList<Launcher> LAUNCHERS = all(Launcher.class);
+    static final CheckerLauncher CHECKERS = all(CheckerLauncher.class).get(0);
+
+    private Services() {}
+
+    private static <S> ImmutableList<S> all(Class<S> service) {
+        return ImmutableList.copyOf(ServiceLoader.load(service, service.getClassLoader()));
+    }
+}

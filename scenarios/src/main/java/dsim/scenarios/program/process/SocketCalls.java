@@ -1,0 +1,170 @@
+package dsim.scenarios.program.process;
+
+import dsim.actor.Address;
+import dsim.codec.Transport;
+import dsim.document.Numbers;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.sim.socket.Host;
+import dsim.sim.socket.Machine;
+import dsim.sim.socket.SocketEvent;
+import dsim.trace.Payload;
+import java.io.ByteArrayOutputStream;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** Passes the socket calls of one process to its host, and the host's events back. See {@code endpoints.py}. */
+final class SocketCalls {
+
+    private static final int MESSAGES_MAX = 500_000;
+    private static final int MEBIBYTES_MAX = 256;
+
+    private final Machine machine;
+    private final Host untracedHost;
+    private final NodeConnection process;
+    private final ProgramSettings.Writes writes;
+    private final MessageNaming naming;
+
+    /** The writes of this step that are to be merged, by socket. */
+    private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
+
+    private int messages;
+    private long bytesSent;
+
+    SocketCalls(Machine machine, NodeConnection process, ProgramSettings.Writes writes, MessageNaming naming) {
+        this.machine = machine;
+        this.untracedHost = machine.host();
+        this.process = process;
+        this.writes = writes;
+        this.naming = naming;
+    }
+
+    void report(SocketEvent event) {
+        if (event instanceof SocketEvent.Accepted accepted) {
+            process.send(
+                    "accepted",
+                    accepted.listener(),
+                    event.socket(),
+                    accepted.local().host(),
+                    accepted.remote().host(),
+                    accepted.remote().port());
+        } else if (event instanceof SocketEvent.Connected) {
+            process.send("connected", event.socket());
+        } else if (event instanceof SocketEvent.Received received) {
+            process.send(
+                    "received",
+                    event.socket(),
+                    received.from().host(),
+                    received.from().port(),
+                    received.to().host(),
+                    received.bytes().toHex());
+        } else if (event instanceof SocketEvent.EndOfStream) {
+            process.send("eof", event.socket());
+        } else if (event instanceof SocketEvent.Unreachable) {
+            process.send("unreachable", event.socket());
+        } else if (event instanceof SocketEvent.Failed failed) {
+            process.send("failed", event.socket(), failed.reason().name());
+        } else {
+            throw new AssertionError("unhandled: " + event);
+        }
+    }
+
+    void execute(String call, List<String> words) {
+        Host host = machine.host();
+        switch (call) {
+            case "resolve" ->
+                process.send(host.resolve(NodeConnection.decode(words.get(0))).orElse(""));
+            case "name" -> process.send(host.nameOf(words.get(0)).orElse(""));
+            case "bind" -> process.send(bind(words));
+            case "autobind" -> {
+                if (!Character.isDigit(bind(words).charAt(0))) {
+                    throw machine.limitReached(machine.self().host() + " has found no free port");
+                }
+            }
+            case "listen" -> host.listen(socket(words));
+            case "connect" -> host.connect(socket(words), address(words, 1));
+            case "write" -> write(socket(words), counted(words.get(1)));
+            case "datagram" -> {
+                Payload payload = naming.of(counted(words.get(3)), true);
+                host.sendTo(socket(words), address(words, 1), payload, payload.bytes());
+            }
+            case "shutdown" -> {
+                flush();
+                host.shutdown(socket(words));
+            }
+            case "close" -> {
+                flush();
+                host.close(socket(words), words.get(1).equals("1"));
+            }
+            default -> throw new IllegalStateException("unknown command of the shim: " + call);
+        }
+    }
+
+    /** Answers whether a connection has lost a segment. The question alone is no activity that the trace shows. */
+    void reportLoss(List<String> words) {
+        process.send(untracedHost.hasLostSegment(socket(words)) ? "yes" : "");
+    }
+
+    /** Answers which port a socket has got by {@code autobind}, likewise without a trace. */
+    void reportPort(List<String> words) {
+        process.send(untracedHost.portOf(socket(words)));
+    }
+
+    private static int socket(List<String> words) {
+        return Integer.parseInt(words.get(0));
+    }
+
+    private static Address address(List<String> words, int from) {
+        return Address.of(words.get(from), Integer.parseInt(words.get(from + 1)));
+    }
+
+    /** The port, or the name of the error. */
+    private String bind(List<String> words) {
+        Address local = address(words, 2);
+        if (!machine.host().mayBind(local.host())) {
+            return "EADDRNOTAVAIL";
+        }
+        OptionalInt port = machine.host()
+                .bind(
+                        socket(words),
+                        Transport.Kind.valueOf(words.get(1)),
+                        local,
+                        Host.Reuse.valueOf(words.get(4)),
+                        Host.Family.valueOf(words.get(5)));
+        return port.isPresent() ? String.valueOf(port.getAsInt()) : "EADDRINUSE";
+    }
+
+    private byte[] counted(String hex) {
+        bytesSent += hex.length() / 2;
+        if (++messages > MESSAGES_MAX || bytesSent > (long) MEBIBYTES_MAX << 20) {
+            throw machine.limitReached(machine.self().host() + " has sent more than "
+                    + (messages > MESSAGES_MAX ? Numbers.grouped(MESSAGES_MAX) + " messages" : MEBIBYTES_MAX + " MiB"));
+        }
+        return HexFormat.of().parseHex(hex);
+    }
+
+    private void write(int socket, byte[] bytes) {
+        boolean isHttp =
+                writes == ProgramSettings.Writes.WHOLE && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
+        if (isHttp || writes == ProgramSettings.Writes.MERGED) {
+            held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
+        } else if (writes == ProgramSettings.Writes.SPLIT && bytes.length > 1) {
+            int cut = 1 + machine.random("splits").below(bytes.length - 1);
+            naming.split(bytes, cut).forEach(part -> write(socket, part));
+        } else {
+            write(socket, naming.of(bytes, false));
+        }
+    }
+
+    private void write(int socket, Payload payload) {
+        machine.host().write(socket, payload, payload.bytes());
+    }
+
+    /** Sends the merged writes. */
+    void flush() {
+        held.forEach((socket, bytes) -> write(socket, naming.of(bytes.toByteArray(), false)));
+        held.clear();
+    }
+}

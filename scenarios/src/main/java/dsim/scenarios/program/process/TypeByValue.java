@@ -1,0 +1,101 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the value that tells the messages of a program apart, as opposed to the names of fields and to the data that they carry. */
+final class TypeByValue {
+
+    private static final String QUOTE = "[\"']";
+
+    /** A name that says that its field has the type. */
+    private static final String TYPE_NAME = "(?i:(?:\\w*_|m|msg|message|req|request|packet|pkt)?"
+            + "(?:type|kind|cmd|command|action|op|opcode|operation|header|tag|flag|topic|phase|verb))";
+
+    /** A name that says that its field has an address or data. */
+    private static final Pattern DATA_NAME =
+            Pattern.compile("(?i)(?:\\w*_)?(?:from|to|src|source|dst|dest|destination|sender|"
+                    + "receiver|origin|node|peer|host|ip|addr|address|port|p?id|user|username|client|key|value|val|data|body|payload|"
+                    + "text|content|time|timestamp|ts|clock|seq|term|file|filename)");
+
+    /** Such as {@code "header": "OFFER"} and {@code type=vote}. */
+    private static final ImmutableList<Pattern> TYPE_FIELD = Payloads.patterns(
+            QUOTE + TYPE_NAME + QUOTE + "[:,] ?b?" + QUOTE + Payloads.WORD,
+            "(?<![\\w\"'])" + TYPE_NAME + "(?:=|: ?)" + Payloads.WORD);
+
+    private static final Pattern NUMBERED_TYPE =
+            Pattern.compile(QUOTE + "(" + TYPE_NAME + ")" + QUOTE + ": ?([0-9]{1,3})\\b");
+
+    /** A field, with its value if that is a text. */
+    private static final Pattern FIELD =
+            Pattern.compile(QUOTE + "([A-Za-z]\\w{1,31})" + QUOTE + ": ?(?:b?" + QUOTE + "([^\"']*))?");
+
+    private static final Pattern WORD = Pattern.compile(Payloads.WORD);
+    private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]+");
+    private static final Pattern NODE_NAME =
+            Pattern.compile("(?i)(?:node|peer|proc|process|server|client|[np])_?[0-9]+|localhost");
+    private static final Pattern PROSE = Pattern.compile("\\p{L}+(?:[,.]? \\p{L}+){5}");
+
+    private record Field(String name, String value) {}
+
+    private TypeByValue() {}
+
+    static String of(String text) {
+        return Payloads.statedType(text)
+                .or(() -> Payloads.firstMatch(TYPE_FIELD, text))
+                .or(() -> NUMBERED_TYPE
+                        .matcher(text)
+                        .results()
+                        .findFirst()
+                        .map(found -> found.group(1) + "_" + found.group(2)))
+                .or(() -> isMapping(text) ? ofFields(text) : ofWords(text))
+                .orElse(Payloads.UNNAMED);
+    }
+
+    /** Whether the first word is the name of a field. */
+    private static boolean isMapping(String text) {
+        Matcher field = FIELD.matcher(text);
+        Matcher word = WORD.matcher(text);
+        return field.find() && word.find() && field.start(1) <= word.start();
+    }
+
+    /** A constant; else a word in a field that is not for data; else the name of such a field, as in {@code {"prepare": 4}}. */
+    private static Optional<String> ofFields(String text) {
+        List<Field> fields = FIELD.matcher(text)
+                .results()
+                .map(found -> new Field(found.group(1), Strings.nullToEmpty(found.group(2))))
+                .toList();
+        List<Field> telling = fields.stream()
+                .filter(field -> !DATA_NAME.matcher(field.name).matches())
+                .toList();
+        return Stream.of(
+                        telling.stream()
+                                .flatMap(field -> ofWords(field.value).stream())
+                                .filter(CONSTANT.asMatchPredicate()),
+                        fields.stream().map(Field::value).filter(CONSTANT.asMatchPredicate()),
+                        telling.stream().flatMap(field -> ofWords(field.value).stream()),
+                        telling.stream().map(Field::name))
+                .flatMap(Function.identity())
+                .findFirst();
+    }
+
+    /** The first word that names no node, unless running text begins with it. */
+    private static Optional<String> ofWords(String text) {
+        return WORD.matcher(text)
+                .results()
+                .filter(word -> !NODE_NAME.matcher(word.group()).matches())
+                .findFirst()
+                .filter(word -> CONSTANT.matcher(word.group()).matches()
+                        || !PROSE.matcher(text)
+                                .region(word.start(), text.length())
+                                .lookingAt())
+                .map(MatchResult::group);
+    }
+}
