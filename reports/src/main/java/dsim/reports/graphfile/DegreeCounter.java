@@ -26,6 +26,7 @@ final class DegreeCounter {
     private final List<String> remarks = new ArrayList<>();
     private String direction = "no direction stated";
     private int nodes;
+    private long added;
 
     /** As {@link #numbers}, for names that are small numbers, as in most large files. It takes a fraction of the time and memory. */
     private int[] indexed = new int[0];
@@ -41,6 +42,15 @@ final class DegreeCounter {
             indexed[index] = ++nodes;
         }
         return indexed[index];
+    }
+
+    int nodes() {
+        return nodes;
+    }
+
+    /** The number of edges so far, with loops and repetitions. */
+    long edges() {
+        return added;
     }
 
     boolean has(String name) {
@@ -76,6 +86,7 @@ final class DegreeCounter {
     }
 
     private void add(int a, int b) {
+        added++;
         edges.add((long) Math.min(a, b) << Integer.SIZE | Math.max(a, b));
     }
 

@@ -117,21 +117,28 @@ final class EdgeList {
         boolean mayBeNames =
                 !table.hasHeader() && (first.cell(0).isEmpty() || !first.has(Cells::hasDigit) || isWordsAboveNumbers());
         boolean isNamed = isNamed(table);
+        CountsLine counts = new CountsLine(first);
+        boolean mayBeCounts = !table.hasHeader() && targetPrefix.isEmpty() && counts.isPossible();
+        if (!isNamed && !mayBeRagged && Sif.mayBeRelation(table.sample(), target)) {
+            TableRow row = Iterables.getLast(
+                    table.sample().subList(0, Math.min(2, table.sample().size())));
+            throw new TableException(
+                    row.line(),
+                    Cells.shown(row.cell(target))
+                            + " may be a relation or a node: give --format sif for lines such as 'a pp b', or name"
+                            + " the columns source and target in a first line");
+        }
+        Iterable<TableRow> others = Iterables.skip(table.rows(), mayBeNames || mayBeCounts ? 1 : 0);
+        int expected = isNamed || mayBeRagged ? 0 : size;
         int rows = 0;
-        for (TableRow row : Iterables.skip(table.rows(), mayBeNames ? 1 : 0)) {
-            if (!isNamed && !mayBeRagged && row.cells().size() != size) {
-                throw new TableException(
-                        row.line(),
-                        "expected an edge of " + size + " cells, found "
-                                + row.cells().size()
-                                + ": give --format adjlist if a line has a node and its neighbours"
-                                + (row.width() > 1 ? ", or --format edgelist to take the first two cells" : ""));
-            }
-            graph.edge(node(row, source), targetPrefix.concat(node(row, target)));
+        for (TableRow row : others) {
+            add(row, expected, targetPrefix, graph);
             rows++;
         }
-        if (mayBeNames && isEdge(first, graph)) {
-            graph.edge(node(first, source), targetPrefix.concat(node(first, target)));
+        if (mayBeCounts && counts.counts(others, graph.nodes())) {
+            graph.remark("line " + first.line() + " has the numbers of nodes and edges");
+        } else if (mayBeCounts || mayBeNames && isEdge(first, graph)) {
+            add(first, mayBeCounts ? expected : 0, targetPrefix, graph);
             rows++;
         } else if (mayBeNames) {
             graph.remark("line " + first.line() + " is the header");
@@ -139,6 +146,23 @@ final class EdgeList {
             graph.edge(table.name(source), table.name(target)); // nodes called node1 and node2
         }
         graph.remark(table.summary(List.of(source, target), rows));
+    }
+
+    /**
+     * Adds the edge of a row.
+     *
+     * @param size the number of cells that it must have; 0 for any
+     */
+    private void add(TableRow row, int size, String targetPrefix, DegreeCounter graph) {
+        if (size > 0 && row.cells().size() != size) {
+            throw new TableException(
+                    row.line(),
+                    "expected an edge of " + size + " cells, found "
+                            + row.cells().size()
+                            + ": give --format adjlist if a line has a node and its neighbours"
+                            + (row.width() > 1 ? ", or --format edgelist to take the first two cells" : ""));
+        }
+        graph.edge(node(row, source), targetPrefix.concat(node(row, target)));
     }
 
     /** Whether the first row has words such as {@code id1,id2} where all others have numbers. */

@@ -3,9 +3,11 @@ package dsim.reports.graphfile;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Files;
+import dsim.reports.table.Cells;
 import dsim.reports.table.TableException;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Decides whether a file is a graph, and in which format: by its content, or else by the ending of its name. */
 public final class GraphFile {
@@ -22,6 +24,13 @@ public final class GraphFile {
     /** Formats without a reader that only the ending of the name shows. */
     private static final String FOREIGN_ENDINGS = "lgl|tgf|g6|s6";
 
+    /** Endings that are used for graphs in several formats. */
+    private static final String GRAPH_ENDINGS = "m?graph|chaco|gr|net|w?el|edge|adj";
+
+    /** A name or comment that calls its file a graph, unless it speaks of degrees. */
+    private static final Pattern CALLED_GRAPH =
+            Pattern.compile("(?is)(?!.*deg).*(?<![a-z])(graph|metis|edge(s|[ _-]?list)|adj(acency|list))(?![a-z]).*");
+
     private GraphFile() {}
 
     /**
@@ -32,10 +41,14 @@ public final class GraphFile {
      * @throws IllegalArgumentException if the graph is malformed, or if the file may be a graph as well as measurements
      */
     public static Optional<GraphDegrees> read(String name, String text, boolean isGraph) {
-        String ending = Files.getFileExtension(Ascii.toLowerCase(name).replaceFirst("\\.gz$", ""));
-        Optional<GraphFormat> format = GraphFormat.ofContent(text).or(() -> GraphFormat.ofEnding(ending));
+        String file = Ascii.toLowerCase(name).replaceFirst("\\.gz$", "");
+        String ending = Files.getFileExtension(file);
+        Optional<GraphFormat> format = GraphFormat.ofContent(text)
+                .filter(shown -> shown != GraphFormat.EDGELIST || !ending.matches("adjlist|sif"))
+                .or(() -> GraphFormat.ofEnding(ending));
         if (format.isEmpty()) {
             refuseForeign(ending, text);
+            refuseDamagedMetis(text);
         }
         if (format.isPresent() ? format.get() == GraphFormat.EDGELIST : isGraph) {
             DegreeCounter graph = new DegreeCounter();
@@ -43,6 +56,7 @@ public final class GraphFile {
             return Optional.of(graph.degrees(GraphFormat.EDGELIST.title()));
         } else if (format.isEmpty()) {
             refuseDoubtful(text);
+            refuseCalledGraph(file, text);
         }
         return format.map(known -> known.read(text));
     }
@@ -64,6 +78,33 @@ public final class GraphFile {
         if (foreign.isPresent()) {
             throw new IllegalArgumentException(
                     foreign.get() + " is not supported: save a graph as GraphML, and measurements as CSV");
+        }
+    }
+
+    private static void refuseDamagedMetis(String text) {
+        if (Metis.resembles(text)) {
+            try {
+                Metis.read(text, new DegreeCounter());
+            } catch (TableException e) {
+                throw new IllegalArgumentException("an incomplete or damaged METIS graph: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** Refuses a file of no known format that has the ending of a graph, or is called a graph and has lists of numbers. */
+    private static void refuseCalledGraph(String file, String text) {
+        String head = Lines.head(text);
+        String title = Files.getNameWithoutExtension(file) + " "
+                + head.lines()
+                        .takeWhile(line -> line.isBlank() || line.startsWith("#") || line.startsWith("%"))
+                        .collect(Collectors.joining(" "));
+        if (Files.getFileExtension(file).matches(GRAPH_ENDINGS)
+                || CALLED_GRAPH.matcher(title).matches()
+                        && Lines.all(head).filter(line -> line.width() > 1).count() > 1
+                        && Lines.all(head).limit(2).noneMatch(line -> line.has(word -> !Cells.isNumber(word)))) {
+            throw new IllegalArgumentException(
+                    "the file is called a graph, but its format is not recognised: give --edges if a line has an edge,"
+                            + " --format metis or another format, or --column NAME|N|all for measurements");
         }
     }
 

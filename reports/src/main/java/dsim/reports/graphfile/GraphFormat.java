@@ -21,6 +21,7 @@ public enum GraphFormat {
     PAJEK("Pajek", "paj", GraphFormat::isPajek, Pajek::read),
     DIMACS("DIMACS", "dimacs|col|clq", GraphFormat::isDimacs, Importers::dimacs),
     METIS("METIS", "metis", Metis::matches, Metis::read),
+    SIF("SIF", "sif", text -> false, Sif::read),
     MATRIX("adjacency matrix", "", AdjacencyMatrix::matches, AdjacencyMatrix::read),
     /** NetworkX writes the time into the second line. */
     ADJLIST("adjacency list", "adjlist", begins("\\A#.*+\\R# GMT \\w{3} \\w{3} "), AdjacencyList::read),
@@ -51,10 +52,10 @@ public enum GraphFormat {
         return begins("\\A\\s*+<").and(text -> text.contains("<" + root));
     }
 
-    /** A file of Pajek without a section of edges is a vector of values. */
+    /** A file of Pajek without labels and without a section of edges is a vector of values. */
     private static boolean isPajek(String text) {
         return begins("(?im)^[ \\t]*+\\*vertices\\s++[0-9]").test(text)
-                && Pattern.compile("(?im)^[ \\t]*+\\*(edges|arcs|matrix)")
+                && Pattern.compile("(?im)^[ \\t]*+(\\*(edges|arcs|matrix)|[0-9]++[ \\t]++[\"a-z])")
                         .matcher(text)
                         .find();
     }

@@ -189,5 +189,16 @@ final class Importers {
             throw new TableException(
                     lines.getLineNumber(), "expected a line such as 'p edge 5 4', and then edges such as 'e 1 2'");
         }
+        refuseCutDimacs(text, graph.edges());
+    }
+
+    /** Some published files count each edge twice. */
+    private static void refuseCutDimacs(String text, long found) {
+        Lines.all(text).filter(line -> line.cell(0).equals("p")).findFirst().ifPresent(size -> {
+            long declared = Lines.isWhole(size.cell(3)) ? Long.parseLong(size.cell(3)) : 0;
+            if (found < declared && 2 * found != declared) {
+                throw new TableException(size.line(), declared + " edges are declared, but the file has " + found);
+            }
+        });
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The lines of a format that consists of words and numbers. A line that begins with {@code %} or {@code #} is a comment. */
 final class Lines {
 
-    private static final Splitter WORDS = Splitter.on(CharMatcher.anyOf(" \t,")).omitEmptyStrings();
+    private static final String BETWEEN_WORDS = " \t,";
     private static final int HEAD_CHARACTERS = 32_000;
     private static final int DIGITS_MAX = 18;
 
@@ -23,10 +23,17 @@ final class Lines {
 
     /** The words of each line, also of empty lines. */
     static Stream<TableRow> all(String text) {
+        return all(text, BETWEEN_WORDS);
+    }
+
+    /** The parts of each line between any of some characters. */
+    static Stream<TableRow> all(String text, String separators) {
+        Splitter parts =
+                Splitter.on(CharMatcher.anyOf(separators)).trimResults().omitEmptyStrings();
         return Streams.mapWithIndex(
                         text.lines(),
                         (line, index) -> new TableRow(
-                                (int) index + 1, ImmutableList.copyOf(WORDS.split(Strings.nullToEmpty(line)))))
+                                (int) index + 1, ImmutableList.copyOf(parts.split(Strings.nullToEmpty(line)))))
                 .filter(row -> !row.cell(0).startsWith("%") && !row.cell(0).startsWith("#"));
     }
 

@@ -8,8 +8,14 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 
-/** Reads a network of Pajek: {@code *Vertices}, then sections of edges or arcs as pairs, lists or a matrix. */
+/**
+ * Reads a network of Pajek: {@code *Vertices}, then sections of edges or arcs as pairs, lists or a matrix. Of a project, it reads
+ * the first network.
+ */
 final class Pajek {
+
+    private static final String OTHER_PARTS = "partition|vector|permutation|cluster|hierarchy";
+    private static final String OTHER_PART = "other";
 
     private final DegreeCounter graph;
     private final Map<String, Long> labels = new HashMap<>();
@@ -33,11 +39,17 @@ final class Pajek {
     private void read(Iterator<TableRow> lines) {
         while (lines.hasNext()) {
             TableRow line = lines.next();
-            if (!line.cell(0).startsWith("*")) {
+            String word = line.cell(0);
+            if (!word.startsWith("*")) {
                 readData(line);
-            } else if (hasVertices && line.cell(0).matches("(?i)\\*(network|partition|vector|permutation|cluster)")) {
+            } else if (hasVertices && word.matches("(?i)\\*(network|" + OTHER_PARTS + ")")) {
                 graph.remark("the rest of the project left out, from line " + line.line());
                 break;
+            } else if (word.matches("(?i)\\*(" + OTHER_PARTS + ")")) {
+                graph.remark(Ascii.toLowerCase(word.substring(1)) + " in line " + line.line() + " left out");
+                section = OTHER_PART;
+            } else if (section.equals(OTHER_PART) && Ascii.equalsIgnoreCase(word, "*vertices")) {
+                section = ""; // the values of that part
             } else {
                 beginSection(line);
             }
@@ -61,7 +73,8 @@ final class Pajek {
         }
     }
 
-    private void readData(TableRow line) {
+    private void readData(TableRow written) {
+        TableRow line = withoutRelation(written);
         hasArcs |= section.startsWith("*arcs") || section.equals("*matrix");
         switch (section) {
             case "*vertices" -> labels.put(line.cell(1), Lines.node(line, 0));
@@ -81,6 +94,14 @@ final class Pajek {
             }
             default -> {} // a title or description
         }
+    }
+
+    /** In a network with several relations, a line may begin with the number of its relation, as in {@code 2: 1 3}. */
+    private static TableRow withoutRelation(TableRow line) {
+        String first = line.cell(0);
+        return first.endsWith(":") && Lines.isWhole(first.substring(0, first.length() - 1))
+                ? new TableRow(line.line(), line.cells().subList(1, line.width()))
+                : line;
     }
 
     /** A vertex by its number, or by its label as some programs write it. */

@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  */
 public final class TextTable {
 
+    private static final int LABELS_MAX = 12;
+
     private final String text;
     private final Layout layout;
     private final TableKind kind;
@@ -207,9 +209,22 @@ public final class TextTable {
                 + (comments <= 0 ? "" : "; " + Numbers.counted(comments, "line") + " skipped as comments");
     }
 
+    /** A further clause of the {@link #summary} that names the columns with values that were not read; empty if there are none. */
+    public String unused(List<Integer> used) {
+        ImmutableList<TableRow> sample = sample();
+        List<Integer> others = columns(column -> !used.contains(column)
+                && !isIndex(column)
+                && (!name(column).isEmpty()
+                        || sample.stream().anyMatch(row -> !row.cell(column).isEmpty())));
+        return others.isEmpty()
+                ? ""
+                : "; not used: " + labels(others, ", ")
+                        + (others.size() > LABELS_MAX ? " and " + (others.size() - LABELS_MAX) + " more" : "");
+    }
+
     private String labels(List<Integer> columns, String between) {
         return columns.stream()
-                .limit(12)
+                .limit(LABELS_MAX)
                 .map(column ->
                         "column " + (column + 1) + (name(column).isEmpty() ? "" : " " + Cells.shown(name(column))))
                 .collect(Collectors.joining(between));

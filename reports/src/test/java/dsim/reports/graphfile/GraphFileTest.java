@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.reports.stats.Tally;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,9 @@ class GraphFileTest {
                 "%%MatrixMarket matrix coordinate real symmetric~4 4 4~2 1 0.5~3 1 1~4 1 2~4 4 1",
                 "%%MatrixMarket matrix coordinate pattern general~1 3 3~1 1~1 2~1 3",
                 "*Vertices 4~1 \"a b\"~*Arcs~1 2 1.5~*Edgeslist~1 3 4",
+                "*Partition p~*Vertices 4~1~1~2~2~*Vector v~*Vertices 4~1~2~3~4~*Network n~*Vertices 4~*Arcs~1 2~1 3~1 4",
+                "*Vertices 4~*Arcs :1 \"likes\"~1 2~*Arcs~2: 1 3 1~1: 4 1",
+                "p edge 4 6~e 1 2~e 1 3~e 4 1",
                 "*Vertices 4 1~*Matrix~1 1 2",
                 "% a star~4 3 1~2 9 3 9 4 9~1 9~1 9~1 9",
                 ";a;b;c;d~b;1;0;0;0~a;0;1;2,5;1~c;0;0;0;0~d;0;0;0;0",
@@ -68,6 +72,12 @@ class GraphFileTest {
                 "a -> b~a -> c~a -> d",
                 "peer,friend~p1,p2~p1,p3~p1,p4",
                 "#My graph~a b~a c~d a",
+                "4 3~1 2 0.5~1 3 0.5~1 4 0.5",
+                "4 3~a b~a c~a d",
+                "4 6~0 1~1 0~0 2~2 0~0 3~3 0~0 0~1 1~2 2~3 3~1 1~2 2",
+                "4 4 3~1 2~1 3~1 4",
+                "4 2~3 2~1 2~2 2",
+                "b a friend~c a friend~d a friend",
             })
     void readsAStarThatIsSaidToBeAGraph(String form) {
         assertStar(read(form, true), form);
@@ -95,6 +105,14 @@ class GraphFileTest {
                 "p edge 3 1~c~e 1 x | false | line 3",
                 "graph {~a -- b~a -- ;~} | false | invalid DOT in line 3",
                 "<graphml><graph/></graphml> | false | no edges",
+                "p edge 4 3~e 1 2~e 1 3 | false | line 1: 3 edges are declared, but the file has 2",
+                "*Vertices 3~1 \"a\" 0.5 0.5~2 \"b\" 0.1 0.5 | false | no edges",
+                "6 9~2 3 4~1 3 4~1 2 4~1 2 3 5 | false | the file ends after 4 of 6 nodes",
+                "% graph of Monday~7 9 4~1 3~5 2 8 8 | false | --column NAME",
+                "a pp b~a pp c~a pd d~d pp e | true | --format sif",
+                "1 pp 2~1 pp 3~2 pp 3 | true | line 2: 'pp' may be a relation",
+                "4 3~1 2~1 3~1 4 | true | line 1: '4 3' may be an edge, or the numbers",
+                "4 60~1 2~1 3~1 4 | true | (3 follow)",
                 "nodedef>name~a | false | save a graph as GraphML",
             })
     void refusesWithThePlaceOrARemedy(String form, boolean isGraph, String expected) {
@@ -102,5 +120,57 @@ class GraphFileTest {
                 .getMessage();
 
         assertTrue(message.contains(expected), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "g.adjlist | Ada Stone\tBen Hill\tCy\tDi Ford~Ben Hill~Cy~Di Ford",
+                "g.adjlist | Ada Stone\tBen\tCy\tDi~Ben~Cy~Di",
+                "g.adjlist | Ada Stone,Ben Hill,Cy,Di~Ben Hill,Ada Stone",
+                "g.adjlist | Ada Stone\t3~Ben Hill\t{}~Cy\t{'weight': 2}~Di\t{}~Cy\t0",
+                "g.adjlist | a\tb c d~b\ta",
+                "g.adjlist | a: b, c, d~b:~c~d",
+                "g.adjlist | a b,c,d~b a",
+                "g.adjlist | 1\t2 3\t4",
+                "g.sif | a pp b c~d pd a~b",
+                "g.sif | Ada Stone\tworks with\tBen Hill\tCy~Di\tpp\tAda Stone",
+            })
+    void readsAStarByTheEndingOfItsName(String name, String form) {
+        assertStar(GraphFile.read(name, form.replace('~', '\n'), false).orElseThrow(), form);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "g.graph | 500 499 001~2 1 3 2 | called a graph",
+                "g.net.gz | 3~1~2 | called a graph",
+                "road-graph.txt | 500 499~2 3 7~1 | called a graph",
+                "g.adjlist | Ada Stone\tBen Hill\tCy Moor | line 1: a space may separate",
+                "g.adjlist | \"Ada Stone\" Ben Cy | line 1: a name with a space",
+                "g.sif | a pp b~a c | line 2",
+            })
+    void refusesAMalformedFileWithTheNameOfAGraph(String name, String form, String expected) {
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> GraphFile.read(name, form.replace('~', '\n'), false))
+                .getMessage();
+
+        assertTrue(message.contains(expected), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "graph.txt | 3~1~2",
+                "graph.csv | node,links~1,3~2,1",
+                "graph-degrees.txt | 3 1 1~2 2",
+                "values.txt | 9 4~2 2 1 1~1 1 3~1 2 2 1~1 1 1 2~3 1",
+                "values.vec | *Vertices 3~1~2~2",
+            })
+    void leavesMeasurementsAlone(String name, String form) {
+        assertEquals(Optional.empty(), GraphFile.read(name, form.replace('~', '\n'), false));
     }
 }
