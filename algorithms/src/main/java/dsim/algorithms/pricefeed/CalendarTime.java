@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 
 /**
  * Dates with an optional time of day and offset: {@code 2031-03-04T09:00:00.1+01:00}, {@code 20310304 09:00}, {@code 4 March 2031},
- * {@code 04.03.2031}. Without an offset the time is UTC. {@code 03/04/2031} has two readings, and is none.
+ * {@code 04.03.2031}. Without an offset the time is UTC. {@link SlashDates} decides what {@code 03/04/2031} means.
  */
 final class CalendarTime {
 
-    private static final Pattern YEAR_FIRST =
-            Pattern.compile("([0-9]{4})(?:[-./]|(?=[0-9]{4}[T ]))([0-9]{2})[-./]?([0-9]{2})");
+    private static final Pattern YEAR_FIRST = Pattern.compile(
+            "([0-9]{4})(?:[-./]|(?=[0-9]{4}[T ]))([0-9]{2}|[0-9](?=[-/]))[-./]?([0-9]{2}|(?<=[-/])[0-9])");
     private static final Pattern DAY_FIRST =
             Pattern.compile("([0-9]{1,2})(?:\\.([0-9]{1,2})\\.|[- ]([A-Za-z]{3})[a-z]{0,6}[- ])([0-9]{4})");
     private static final Pattern TIME_OF_DAY =
             Pattern.compile("(?:[T ]([01]?[0-9]|2[0-3]):([0-5][0-9])(?::([0-5][0-9])(?:[.,]([0-9]{1,9}))?)?)?"
-                    + " ?(?:Z|UTC|GMT)?(?:([+-])([01][0-9]):?([0-5][0-9])?)?");
+                    + "(?:[ \u202f]?([AaPp])[Mm])? ?(?:Z|UTC|GMT)?(?:([+-])([01][0-9]):?([0-5][0-9])?)?");
     private static final String MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec";
 
     private CalendarTime() {}
@@ -55,8 +55,10 @@ final class CalendarTime {
         if (!time.matches()) {
             return Optional.empty();
         }
-        int offsetMinutes = ("-".equals(time.group(5)) ? -1 : 1) * (number(time, 6) * 60 + number(time, 7));
-        long minutes = (date.toEpochDay() * 24 + number(time, 1)) * 60 + number(time, 2) - offsetMinutes;
+        String half = time.group(5);
+        int hour = half == null ? number(time, 1) : number(time, 1) % 12 + (Ascii.equalsIgnoreCase(half, "p") ? 12 : 0);
+        int offsetMinutes = ("-".equals(time.group(6)) ? -1 : 1) * (number(time, 7) * 60 + number(time, 8));
+        long minutes = (date.toEpochDay() * 24 + hour) * 60 + number(time, 2) - offsetMinutes;
         String fraction = Strings.padEnd(Strings.nullToEmpty(time.group(4)), 6, '0');
         return Optional.of((minutes * 60 + number(time, 3)) * 1_000_000 + Long.parseLong(fraction.substring(0, 6)));
     }

@@ -6,6 +6,7 @@ import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
 import dsim.reports.table.TextTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,8 +22,8 @@ final class CurrencyColumns {
     /** A column with the price of some units in the bank's own currency, such as {@code 100 JPY}. */
     private static final Pattern UNITS = Pattern.compile("(10{0,6}) ?([A-Z]{3})");
 
-    private static final Pattern NO_CURRENCY =
-            Pattern.compile("BID|ASK|MID|LOW|BUY|QTY|VOL|ROW|DAY|VOLUME|AMOUNT|SPREAD|MILLIS|MICROS");
+    private static final Pattern NO_CURRENCY = Pattern.compile(
+            "BID|ASK|MID|LOW|BUY|QTY|VOL|ROW|DAY|FEE|TAX|MARKUP|MARGIN|CHARGE|VOLUME|AMOUNT|SPREAD|MILLIS|MICROS");
     private static final TableKind KIND =
             new TableKind(row -> row.has(Cells::isNumber), QuoteCells.TIME + "|date|[0-9]*[a-z]{3}|(fx)?[a-z]{6}");
 
@@ -111,10 +112,14 @@ final class CurrencyColumns {
             }
             rows++;
         }
+        List<Integer> used = new ArrayList<>(prices);
+        used.add(time);
+        bases.ifPresent(used::add);
         return cells.table(
                 Numbers.counted(quotes, "quote") + " in " + Numbers.counted(prices.size(), "column") + meaning()
                         + "; " + table.summary(List.of(), rows)
-                        + (missing == 0 ? "" : "; " + Numbers.counted(missing, "cell") + " without a price"));
+                        + (missing == 0 ? "" : "; " + Numbers.counted(missing, "cell") + " without a price")
+                        + cells.review(time, used, false));
     }
 
     private void add(TableRow row, int column, long micros) {

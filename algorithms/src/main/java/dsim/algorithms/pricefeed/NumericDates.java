@@ -1,11 +1,13 @@
 package dsim.algorithms.pricefeed;
 
 import dsim.reports.table.Cells;
+import dsim.reports.table.DecimalMark;
 import dsim.reports.table.TextTable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Dates that look like numbers, which differ from seconds only by the name of their column: {@code 20240101}, and the day numbers of
@@ -17,13 +19,27 @@ final class NumericDates {
     private static final BigDecimal DAY_OF_1970 = BigDecimal.valueOf(25_569);
     private static final BigDecimal MILLIS_PER_DAY = BigDecimal.valueOf(86_400_000);
 
+    private static final long MICROS_OF_2100 = 4_102_444_800_000_000L;
+
     private NumericDates() {}
 
     /** The columns with the name of a date whose numbers are too large for a count, and too small for seconds since 1970. */
     static List<Integer> columns(TextTable table) {
         return table.columnsOf(cell -> cell.matches("([0-9]{4,8}|[0-9]{2}[., ][0-9]{3})([.,][0-9]+)?")).stream()
-                .filter(column -> Cells.key(table.name(column)).matches(NAMES))
+                .filter(column -> isNamed(table, column))
                 .toList();
+    }
+
+    /** Whether a column has the name of a date. */
+    static boolean isNamed(TextTable table, int column) {
+        return Cells.key(table.name(column)).matches(NAMES);
+    }
+
+    /** Whether a number would be a date from 1970 to 2099 in such a column. */
+    static boolean mayBeDate(String cell) {
+        return Stream.of(DecimalMark.values())
+                .flatMap(mark -> mark.plain(cell).flatMap(NumericDates::micros).stream())
+                .anyMatch(micros -> micros >= 0 && micros < MICROS_OF_2100);
     }
 
     /** The microseconds since 1970; empty if the cell is no such date. Spreadsheets keep times to the millisecond. */

@@ -2,6 +2,7 @@ package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
 import dsim.reports.table.Cells;
+import dsim.reports.table.DecimalMark;
 import dsim.reports.table.TableRow;
 import dsim.reports.table.TextTable;
 import java.util.List;
@@ -45,6 +46,32 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
         List<Integer> prices =
                 pair(table, BID, ASK).or(() -> bankPair(table)).orElseGet(() -> List.of(single.getAsInt()));
         return new PriceColumns(prices, units);
+    }
+
+    /**
+     * The last two columns of a table without a header, if they can only be bid and ask: both have decimals, and in nine rows of ten
+     * the second is at most 5 % above the first. The other rows may be crossed quotes.
+     */
+    static Optional<PriceColumns> lastAsBidAndAsk(TextTable table) {
+        List<TableRow> rows = table.sample();
+        int ask = TableRow.usualSize(rows) - 1;
+        List<Integer> both = List.of(ask - 1, ask);
+        if (!table.columnsOf(cell -> Cells.isNumber(cell) && !Cells.isDigits(cell))
+                .containsAll(both)) {
+            return Optional.empty();
+        }
+        DecimalMark mark = table.decimalMark(both);
+        long fitting = rows.stream()
+                .mapToDouble(row -> number(mark, row.cell(ask)) / number(mark, row.cell(ask - 1)))
+                .filter(ratio -> ratio >= 1 && ratio <= 1.05)
+                .count();
+        return 10 * fitting >= 9L * rows.size()
+                ? Optional.of(new PriceColumns(both, Optional.empty()))
+                : Optional.empty();
+    }
+
+    private static double number(DecimalMark mark, String cell) {
+        return mark.plain(cell).map(Double::parseDouble).orElse(Double.NaN);
     }
 
     private static Optional<List<Integer>> pair(TextTable table, String bid, String ask) {

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Parses the cells of a table of rates, whatever its shape, and collects its quotes. */
@@ -48,6 +50,7 @@ final class QuoteCells {
 
     private final List<Integer> hours;
     private final List<Integer> numericDates;
+    private final Map<Integer, SlashDates> slashDates = new TreeMap<>();
     private final List<Quote> quotes = new ArrayList<>();
     private boolean hasDates;
 
@@ -61,16 +64,54 @@ final class QuoteCells {
         this.table = table;
         dates = dateColumns(table);
         numericDates = NumericDates.columns(table);
-        hours = table.columnsOf(cell -> cell.matches("[0-9]{1,2}:[0-9]{2}.*"));
+        hours = table.columnsOf(QuoteCells::isTimeOfDay);
         mark = table.decimalMark(
                 ImmutableList.<Integer>builder().add(time).addAll(prices).build());
-        timeUnit = TimeUnits.ofColumn(table.name(time));
+        timeUnit = TimeUnits.ofColumn(table.name(time))
+                .or(() -> Optional.of(Cells.key(table.name(time)).replaceFirst("^(timestamp|time|elapsed|t)(in)?", ""))
+                        .filter(MICROS::containsKey)
+                        .filter(unit -> !unit.equals("s"))); // "ts" is a timestamp
     }
 
     /** The columns of dates, in any notation. */
     static List<Integer> dateColumns(TextTable table) {
         List<Integer> written = table.columnsOf(CalendarTime::matches);
-        return written.isEmpty() ? NumericDates.columns(table) : written;
+        List<Integer> plain = written.isEmpty() ? NumericDates.columns(table) : written;
+        return plain.isEmpty() ? table.columnsOf(SlashDates::matches) : plain;
+    }
+
+    static boolean isTimeOfDay(String cell) {
+        return cell.matches("[0-9]{1,2}:[0-9]{2}.*");
+    }
+
+    /** Whether a cell is a number that is too large for anything but a time since 1970. */
+    static boolean isUnixTime(String cell) {
+        return cell.matches("[0-9]{9,}([.,][0-9]+)?");
+    }
+
+    private boolean isCalendar(int time) {
+        return !dates.isEmpty() && (dates.contains(time) || hours.contains(time));
+    }
+
+    /**
+     * Refuses the table if one of its columns may change the quotes, and otherwise names those that were not read.
+     *
+     * @param used the columns of time, currencies and prices
+     * @return a clause for the summary
+     */
+    String review(int time, List<Integer> used, boolean hasBothSides) {
+        List<Integer> all = new ArrayList<>(used);
+        if (isCalendar(time)) {
+            int date = dates.contains(time) ? time : dates.get(0);
+            all.add(date);
+            if (table.sample().stream().anyMatch(row -> !row.cell(date).contains(":"))) {
+                hours.stream().limit(1).forEach(all::add);
+            }
+        } else if (time >= 0) {
+            DoubtfulColumns.refuseTimes(table, time, timeUnit.isPresent(), dates);
+        }
+        DoubtfulColumns.refuseCosts(table, all, hasBothSides);
+        return table.unused(all);
     }
 
     static boolean isCode(String cell) {
@@ -118,7 +159,7 @@ final class QuoteCells {
     long micros(TableRow row, int column) {
         if (column < 0) {
             return 0;
-        } else if (!dates.isEmpty() && (dates.contains(column) || hours.contains(column))) {
+        } else if (isCalendar(column)) {
             return calendarMicros(row, dates.contains(column) ? column : dates.get(0));
         }
         String cell = row.cell(column);
@@ -154,14 +195,19 @@ final class QuoteCells {
 
     private long calendarMicros(TableRow row, int column) {
         hasDates = true;
-        String date = row.cell(column);
+        String date = SlashDates.matches(row.cell(column))
+                ? slashDates
+                        .computeIfAbsent(column, any -> new SlashDates(table, column))
+                        .yearFirst(row)
+                : row.cell(column);
         String time = hours.isEmpty() || date.contains(":") ? date : date + " " + row.cell(hours.get(0));
         return (numericDates.contains(column) ? numericMicros(row, date) : CalendarTime.micros(time))
                 .filter(Quote::isTime)
                 .orElseThrow(() -> table.mistake(
                         row,
                         column,
-                        "expected a time from 1970 to 2261 such as 2031-03-04 09:00:00, found " + Cells.shown(time)));
+                        "expected a time from 1970 to 2261 such as 2031-03-04 09:00:00, found "
+                                + Cells.shown(row.cell(column) + time.substring(date.length()))));
     }
 
     private Optional<Long> numericMicros(TableRow row, String date) {

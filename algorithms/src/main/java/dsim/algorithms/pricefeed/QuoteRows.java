@@ -33,18 +33,27 @@ final class QuoteRows {
      * @param time -1 if there is none
      * @param quote -1 if all prices are in the currency of a bank
      */
-    private record Columns(int time, int base, int quote, PriceColumns price) {}
+    private record Columns(int time, int base, int quote, PriceColumns price) {
+
+        List<Integer> used() {
+            return Stream.concat(Stream.of(time, base, quote), price.used().stream())
+                    .filter(column -> column >= 0)
+                    .distinct()
+                    .toList();
+        }
+    }
 
     private QuoteRows() {}
 
     /**
      * Reads a table.
      *
+     * @param isFile false for a script in a scenario or recording, whose numbers are seconds and whose further columns are comments
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
-    static QuoteTable read(String text) {
+    static QuoteTable read(String text, boolean isFile) {
         TextTable table = TextTable.read(text, KIND, new TableOptions(true, Optional.empty()));
-        Optional<Columns> named = named(table);
+        Optional<Columns> named = ticks(table).or(() -> named(table));
         if (named.isEmpty()) {
             PriceColumns.refuseOthers(table, List.of());
         }
@@ -58,13 +67,11 @@ final class QuoteRows {
             add(table, row, named.filter(at -> !omitsTime).orElseGet(() -> positions(table, row)), cells);
             rows++;
         }
-        List<Integer> used = named.stream()
-                .flatMap(at -> Stream.concat(Stream.of(at.time(), at.base(), at.quote()), at.price().used().stream()))
-                .filter(column -> column >= 0)
-                .distinct()
-                .toList();
-        return cells.table(table.summary(used, rows)
-                + (first.price().prices().size() > 1 ? "; a currency is sold at the bid and bought at the ask" : "")
+        boolean hasBothSides = first.price().prices().size() > 1;
+        return cells.table(table.summary(named.map(Columns::used).orElse(List.of()), rows)
+                + (isFile ? cells.review(first.time(), first.used(), hasBothSides) : "")
+                + (hasBothSides && !table.hasHeader() ? "; the last two columns taken as bid and ask" : "")
+                + (hasBothSides ? "; a currency is sold at the bid and bought at the ask" : "")
                 + (first.quote() < 0
                         ? "; all against one unnamed currency, here XXX, so that they form no cycle"
                         : ""));
@@ -87,6 +94,29 @@ final class QuoteRows {
         if (prices.size() > 1) {
             cells.add(row, at.quote(), micros, in, base, 1 / cells.price(row, prices.get(1), units));
         }
+    }
+
+    /** Rows without a header that have the currencies and perhaps a time, and end with bid and ask. */
+    private static Optional<Columns> ticks(TextTable table) {
+        List<Integer> codes = table.columnsOf(QuoteCells::isCode);
+        List<Integer> currencies = codes.isEmpty() ? pairs(table) : codes;
+        if (table.hasHeader() || currencies.size() != (codes.isEmpty() ? 1 : 2)) {
+            return Optional.empty();
+        }
+        int base = currencies.get(0);
+        return PriceColumns.lastAsBidAndAsk(table).flatMap(price -> {
+            List<Integer> others = table.columns(
+                    column -> !currencies.contains(column) && !price.used().contains(column));
+            List<Integer> dates = QuoteCells.dateColumns(table);
+            int time = others.isEmpty() ? -1 : others.get(0);
+            TableRow first = table.sample().get(0);
+            boolean isTime = others.size() < 2
+                    ? time < base || dates.contains(time) || QuoteCells.isUnixTime(first.cell(time))
+                    : others.size() == 2 && dates.contains(time) && QuoteCells.isTimeOfDay(first.cell(others.get(1)));
+            return isTime
+                    ? Optional.of(new Columns(time, base, currencies.get(currencies.size() - 1), price))
+                    : Optional.empty();
+        });
     }
 
     private static Optional<Columns> named(TextTable table) {
@@ -160,7 +190,7 @@ final class QuoteRows {
                         table.sample().get(0),
                         other,
                         Cells.shown(table.name(other))
-                                + " may be the time or a further column: name it 'time', or remove it");
+                                + " may be the time or a further column: name it 'seconds' or 'date', or remove it");
             }
         }
         return new Columns(-1, base, quote, price);
@@ -170,7 +200,12 @@ final class QuoteRows {
     private static int column(TextTable table, String names, String usual, List<Integer> fitting) {
         List<Integer> exact = table.columnsNamed(usual);
         List<Integer> named = exact.isEmpty() ? table.columnsNamed(names) : exact;
-        return table.only(named.isEmpty() ? fitting : named, "the " + usual, "name one '" + usual + "'");
+        return table.only(
+                named.isEmpty() ? fitting : named,
+                "the " + usual,
+                table.hasHeader()
+                        ? "name one '" + usual + "'"
+                        : "name the columns in a first line such as time,pair,bid,ask,volume");
     }
 
     private static List<Integer> without(TextTable table, List<Integer> columns, String names) {

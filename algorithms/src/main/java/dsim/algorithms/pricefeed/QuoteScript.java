@@ -35,8 +35,10 @@ public record QuoteScript(ImmutableList<Row> rows) {
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
     public static QuoteScript parse(String text) {
-        return QuoteRows.read(text.replaceAll("#.*", "")
-                        .replaceAll("(?im)^ *+(time *+, *+)?base *+, *+quote *+, *+price *+$", ""))
+        return QuoteRows.read(
+                        text.replaceAll("#.*", "")
+                                .replaceAll("(?im)^ *+(time *+, *+)?base *+, *+quote *+, *+price *+$", ""),
+                        false)
                 .script();
     }
 

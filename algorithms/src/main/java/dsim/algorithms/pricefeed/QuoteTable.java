@@ -20,6 +20,6 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary) 
             throw new IllegalArgumentException(
                     "XML and JSON are not supported: save the rates as CSV with the columns " + COLUMNS);
         }
-        return CurrencyColumns.read(text).orElseGet(() -> QuoteRows.read(text));
+        return CurrencyColumns.read(RateSquare.withHeader(text)).orElseGet(() -> QuoteRows.read(text, true));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the saved output of {@code ping} on Linux, macOS and Windows, in any language. A latency is half of a round trip. */
+/** Reads the saved output of {@code ping} and {@code ping6} on Linux, macOS and Windows, in any language. A latency is half of a round trip. */
 final class PingOutput {
 
     /** Such as {@code 64 bytes from 192.0.2.7: icmp_seq=1 ttl=56 time=11.2 ms}, or {@code time<1ms} on Windows. */
@@ -23,8 +23,9 @@ final class PingOutput {
     static boolean matches(String text) {
         return text.lines()
                 .limit(HEAD_LINES)
-                .anyMatch(line -> line.matches("PING \\S+ ?\\(.*bytes.*|Pinging .* of data:")
-                        || line.contains(": ") && TIME.matcher(line).find());
+                .anyMatch(line -> line.matches("PING(6| \\S+ ?)\\(.*bytes.*|Pinging .* of data:")
+                        || (line.contains(": ") || line.contains("icmp_seq="))
+                                && TIME.matcher(line).find());
     }
 
     /**

@@ -58,6 +58,12 @@ class SavedFilesTest {
                 64 bytes from ::1: icmp_seq=1 time=24.0 ms
                 64 bytes from ::1: icmp_seq=2 time=3 ms
                 """,
+                """
+                PING6(56=40+8+8 bytes) 2001:db8::2 --> 2001:db8::7
+                16 bytes from 2001:db8::7, icmp_seq=0 hlim=57 time=24.000 ms
+                16 bytes from 2001:db8::7, icmp_seq=1 hlim=57 time=3.000 ms
+                round-trip min/avg/max/std-dev = 3.000/13.500/24.000/10.500 ms
+                """,
                 "Antwort von 192.0.2.7: Bytes=32 Zeit=24ms TTL=56\nAntwort von 192.0.2.7: Zeit=3ms\nMinimum = 3ms\n",
                 ",time_s,latency_s\n0,1,0.012\n1,2,0.0015000000000000002\n",
                 "# delay_ms\n1.2e+01\n1.5e+00\n",
