@@ -27,6 +27,14 @@ public interface LiveModel extends TraceSink {
             ImmutableList<String> expect,
             ImmutableList<String> omitted) {}
 
+    /**
+     * Whether a message of another program answers the last one that it was sent. Only such round trips give the latency of the
+     * scenario, so a message that comes at a time of its own is no answer.
+     */
+    default boolean isAnswer(Object request, Object message) {
+        return true;
+    }
+
     /** How often the network is crossed from a request to its answer: 2, or 4 if each request opens a TCP connection. */
     default int crossingsPerAnswer() {
         return 2;

@@ -31,6 +31,12 @@ final class FeedModel implements LiveModel {
         }
     }
 
+    /** A feed publishes at times of its own. */
+    @Override
+    public boolean isAnswer(Object request, Object message) {
+        return false;
+    }
+
     @Override
     public Parts parts() {
         long feedClock = rows.stream()

@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.LiveModel;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.ProcessId;
 import dsim.trace.TraceEvent;
@@ -27,11 +28,34 @@ final class GroupModel implements LiveModel {
 
     private static final long BETWEEN_JOINS = 20;
 
+    /** A time in which nothing is heard of a member. Alone it shows no crash: the member may be slow, or ignore probes. */
+    private static final class Silence {
+        final long since;
+
+        /** Whether nothing listened at its address. */
+        boolean isRefused;
+
+        /** Whether it has joined again at another address. */
+        boolean hasMoved;
+
+        /** Whether a lower member has become the leader. */
+        boolean isReplaced;
+
+        Silence(long since) {
+            this.since = since;
+        }
+    }
+
     private static final class Member {
         final String name;
         final long start;
         long lastHeard;
-        boolean isDown;
+        boolean wasHeard;
+
+        /** The newest address at which it listens. */
+        String listener = "";
+
+        Optional<Silence> silence = Optional.empty();
 
         Member(String name, long start, long lastHeard) {
             this.name = name;
@@ -66,11 +90,16 @@ final class GroupModel implements LiveModel {
             onMessage(subject);
             peer.ifPresent(this::onHeard);
         } else if (event.kind() == TraceEvent.Kind.DISCONNECT && subject == DisconnectReason.REFUSED) {
-            peer.ifPresent(member -> onSilent(member, member.lastHeard < LEAD ? member.lastHeard : now));
+            peer.filter(member -> member.listener.equals(event.peer().host()))
+                    .ifPresent(member ->
+                            silence(member, member.lastHeard < LEAD ? member.lastHeard : now).isRefused = true);
         } else if (subject instanceof AcceptedLeader accepted) {
             member(accepted.leader()).ifPresent(this::onHeard);
+            onLeader(accepted.leader());
+        } else if (subject instanceof BecameLeader became) {
+            onLeader(became.self());
         } else if (subject instanceof LeaderLost lost) {
-            member(lost.leader()).ifPresent(leader -> onSilent(leader, (leader.lastHeard + now) / 2));
+            member(lost.leader()).ifPresent(leader -> silence(leader, (leader.lastHeard + now) / 2));
         }
     }
 
@@ -90,7 +119,12 @@ final class GroupModel implements LiveModel {
     }
 
     private void learn(Map<ProcessId, Address> members) {
-        members.forEach((id, listener) -> member(id).ifPresent(member -> byListener.put(listener.toString(), member)));
+        members.forEach((id, listener) -> member(id).ifPresent(member -> {
+            if (!member.equals(byListener.put(listener.toString(), member))) {
+                member.silence.ifPresent(silence -> silence.hasMoved = !member.listener.isEmpty());
+                member.listener = listener.toString();
+            }
+        }));
     }
 
     /** Another program's member, which joins now if it is new. */
@@ -103,20 +137,52 @@ final class GroupModel implements LiveModel {
         return Optional.of(others.computeIfAbsent(id, any -> new Member(name, start, hasJoined ? now : LEAD - 1)));
     }
 
+    /** A member that is heard again has been down only if its port shows it. */
     private void onHeard(Member member) {
-        if (member.isDown) {
-            faults.add("{at: " + (now + 1) + "ms, restart: " + member.name + "}");
-        }
-        member.isDown = false;
+        member.silence
+                .filter(silence -> silence.hasMoved || silence.isRefused && member.wasHeard)
+                .ifPresent(silence -> {
+                    faults.add(fault(silence.since, "crash", member));
+                    faults.add(fault(Math.max(now, silence.since) + 1, "restart", member));
+                });
+        member.silence = Optional.empty();
+        member.wasHeard = true;
         member.lastHeard = now + 2;
     }
 
-    private void onSilent(Member member, long since) {
-        if (!member.isDown) {
-            faults.add("{at: " + Math.max(since, Math.max(member.lastHeard, member.start + 1)) + "ms, crash: "
-                    + member.name + "}");
-        }
-        member.isDown = true;
+    /** The present silence of a member, which begins at a time if there is none. */
+    private static Silence silence(Member member, long since) {
+        Silence silence = member.silence.orElseGet(
+                () -> new Silence(Math.max(since, Math.max(member.lastHeard, member.start + 1))));
+        member.silence = Optional.of(silence);
+        return silence;
+    }
+
+    private void onLeader(ProcessId leader) {
+        others.forEach((id, member) -> member.silence.ifPresent(
+                silence -> silence.isReplaced |= config.order().isAbove(id, leader)));
+    }
+
+    /** The crashes of members that were never heard again. The recording may have ended just before an answer. */
+    private List<String> lastCrashes() {
+        return others.values().stream()
+                .flatMap(member -> member
+                        .silence
+                        .filter(silence -> silence.isRefused || silence.isReplaced || silence.hasMoved)
+                        .map(silence -> fault(silence.since, "crash", member))
+                        .stream())
+                .toList();
+    }
+
+    private static String fault(long at, String kind, Member member) {
+        return "{at: " + at + "ms, " + kind + ": " + member.name + "}";
+    }
+
+    @Override
+    public boolean isAnswer(Object request, Object message) {
+        return request instanceof GroupMessage.Join && message instanceof GroupMessage.Members
+                || request instanceof GroupMessage.Election && message instanceof GroupMessage.Ok
+                || request instanceof GroupMessage.Probe && message instanceof GroupMessage.ProbeAnswer;
     }
 
     @Override
@@ -142,12 +208,16 @@ final class GroupModel implements LiveModel {
                         "identity",
                         own.values().stream().map(GroupModel::yaml).collect(Collectors.joining(", ", "[", "]"))),
                 nodes.build(),
-                ImmutableList.copyOf(faults),
+                ImmutableList.<String>builder()
+                        .addAll(faults)
+                        .addAll(lastCrashes())
+                        .build(),
                 ImmutableList.of(
                         "{always: at-most-one-leader}", "{eventually: leader-agreed, within: 20s, after: calm}"),
                 ImmutableList.of(
                         "The other members run dsim's algorithm with the recorded parameters, not their own code.",
-                        "A member that fell silent crashes here; it may have been slow or cut off.",
+                        "A member that was never heard again crashes here; it may have been slow or cut off.",
+                        "A silence that ended is left out, unless the member had closed or changed its port.",
                         "Outages that no recorded member noticed are missing."));
     }
 

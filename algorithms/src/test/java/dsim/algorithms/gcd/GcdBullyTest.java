@@ -51,7 +51,7 @@ class GcdBullyTest {
         return Address.of("127.0.0.1", port);
     }
 
-    private static GcdBullyConfig config(IdOrder order, boolean feigns) {
+    static GcdBullyConfig config(IdOrder order, boolean feigns) {
         return config(order, feigns, Dialect.F22);
     }
 

@@ -30,8 +30,8 @@ public final class RecordedScenario implements TraceSink {
     private final Tree.Mapping definition;
     private final Optional<LiveModel> model;
 
-    /** When a node last sent to a peer, by both. */
-    private final Map<List<Address>, Long> sentAt = new HashMap<>();
+    /** What a node last sent to a peer, by both. */
+    private final Map<List<Address>, TraceEvent> lastSent = new HashMap<>();
 
     private final List<Long> latencies = new ArrayList<>();
 
@@ -55,17 +55,16 @@ public final class RecordedScenario implements TraceSink {
     public void on(TraceEvent event) {
         model.ifPresent(others -> others.on(event));
         if (event.kind() == TraceEvent.Kind.SEND) {
-            sentAt.put(List.of(event.node(), event.peer()), event.timeNanos());
-        } else if (event.kind() == TraceEvent.Kind.DELIVER) {
-            boolean isRecorded = recording.addresses().containsKey(event.peer().host());
-            Long sent = sentAt.remove(
-                    isRecorded ? List.of(event.peer(), event.node()) : List.of(event.node(), event.peer()));
-            if (sent != null) {
-                latencies.add((event.timeNanos() - sent)
-                        / (isRecorded
-                                ? 1
-                                : model.map(LiveModel::crossingsPerAnswer).orElse(2)));
-            }
+            lastSent.put(List.of(event.node(), event.peer()), event.copy());
+        } else if (event.kind() == TraceEvent.Kind.DELIVER
+                && recording.addresses().containsKey(event.peer().host())) {
+            Optional.ofNullable(lastSent.remove(List.of(event.peer(), event.node())))
+                    .ifPresent(sent -> latencies.add(event.timeNanos() - sent.timeNanos()));
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && model.isPresent()) {
+            Optional.ofNullable(lastSent.remove(List.of(event.node(), event.peer())))
+                    .filter(sent -> model.get().isAnswer(sent.subject(), event.subject()))
+                    .ifPresent(sent -> latencies.add(
+                            (event.timeNanos() - sent.timeNanos()) / model.get().crossingsPerAnswer()));
         }
     }
 

@@ -4,7 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,5 +114,49 @@ class ScenarioExportIT {
 
         dsim("export gcd.rec --format scenario").assertSays(2, "no model", "'gcd'");
         dsim("export bully-leader-crash --format scenario").assertSays(2, "--record");
+    }
+
+    /** The feed is a bare socket. */
+    @Test
+    void takesNoWaitForAPublicationAsALatency() throws IOException {
+        try (DatagramSocket feed = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+                Running detector = start("live arbitrage 127.0.0.1:" + feed.getLocalPort()
+                        + " --max-age 1h --silence-after 5min --record feed.rec")) {
+            DatagramPacket request = new DatagramPacket(new byte[64], 64);
+            feed.setSoTimeout(300_000);
+            feed.receive(request);
+            int port = ByteBuffer.wrap(request.getData()).getChar(4);
+            ByteBuffer quotes = ByteBuffer.allocate(96);
+            ImmutableMap.of("EURUSD", 1.1, "GBPUSD", 1.25, "EURGBP", 0.9)
+                    .forEach((pair, price) -> quotes.order(ByteOrder.BIG_ENDIAN)
+                            .putLong(1_930_348_800_000_000L)
+                            .put(pair.getBytes(StandardCharsets.US_ASCII))
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .putDouble(price)
+                            .put(new byte[10]));
+            feed.send(new DatagramPacket(quotes.array(), 96, request.getAddress(), port));
+            detector.prints("finds").records(directory.resolve("feed.rec"), "CycleFound");
+        }
+
+        dsim("export feed.rec --format scenario").assertSays(0, "network: {preset: lan}");
+    }
+
+    /** The leader is a Python program that answers ELECTION and ignores PROBE, as the course's node does. */
+    @Test
+    void keepsALeaderThatIgnoresProbes() throws IOException {
+        try (Running gcd = start("serve gcd --port 0 --dialect f19");
+                Program leader = Program.python(directory, "leader_without_probes.py", String.valueOf(gcd.port()))) {
+            leader.prints("joined");
+            try (Running recorded = start("live bully 127.0.0.1:" + gcd.port()
+                    + " --dialect f19 --identity 20,1234567 --answer-within 3s --probe-after 100ms --record g.rec")) {
+                recorded.records(directory.resolve("g.rec"), "LeaderLost");
+                leader.prints("election 2");
+            }
+        }
+
+        Shell.Said model = dsim("export g.rec --format scenario");
+
+        model.assertSays(0, "days: 300");
+        assertFalse(model.out().contains("crash:"), model.out());
     }
 }
