@@ -67,4 +67,9 @@ public interface LiveObserver extends ReportObserver {
     default Optional<Document> report(ProgressListener progress) {
         return Optional.empty();
     }
+
+    /** The {@link #report} in the replay of a recording. An observer whose report writes a file overrides this, and writes none. */
+    default Optional<Document> replayedReport(ProgressListener progress) {
+        return report(progress);
+    }
 }

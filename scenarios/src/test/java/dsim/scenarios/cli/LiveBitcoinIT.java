@@ -12,6 +12,10 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -200,5 +204,19 @@ class LiveBitcoinIT {
             assertEquals(0, json(said).get("failed-peers").size());
             assertTrue(said.err().matches("(?s).*> version: .*< verack\\R.*> getdata: .*< block: .*"), said.err());
         });
+    }
+
+    /** As Bitcoin Core does with a client of another network. */
+    @Test
+    void namesRegtestIfANodeClosesTheConnection() throws IOException {
+        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Running client = Shell.in(directory)
+                        .start("live", "bitcoin", "127.0.0.1:" + node.getLocalPort(), "--height", "1")) {
+            try (Socket accepted = node.accept()) {
+                assertEquals(0xf9, accepted.getInputStream().read());
+            }
+
+            client.prints("UNREACHABLE").stop().assertSays(ExitCode.UNREACHABLE, "give --network regtest");
+        }
     }
 }

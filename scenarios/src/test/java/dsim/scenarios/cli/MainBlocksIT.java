@@ -104,9 +104,13 @@ class MainBlocksIT {
                     ExitCode.UNREACHABLE,
                     dsim("", "live", "bitcoin", address, "--save-blocks", "--earlier-blocks", "9"));
             assertFalse(Files.exists(cache));
-            assertPrints(ExitCode.OK, dsim("", "live", "bitcoin", address, "--save-blocks"), "saved");
+            assertPrints(
+                    ExitCode.OK, dsim("", "live", "bitcoin", address, "--save-blocks", "--record", "s.rec"), "saved");
         }
 
         assertArrayEquals(blocks, Files.readAllBytes(cache));
+        Files.delete(cache);
+        assertPrints(ExitCode.OK, dsim("", "replay", "s.rec"), "saves no blocks");
+        assertFalse(Files.exists(cache));
     }
 }

@@ -12,6 +12,7 @@ import dsim.codec.MalformedMessageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -194,11 +195,17 @@ public final class MainBlocks {
         if (!cached.reach(chain.size() - 1)) {
             try {
                 Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), NAME, ".new");
-                Files.write(draft, BlockFile.bytes(BitcoinNetwork.MAIN, chain));
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                try {
+                    Files.write(draft, BlockFile.bytes(BitcoinNetwork.MAIN, chain));
+                    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                } finally {
+                    Files.deleteIfExists(draft);
+                }
             } catch (IOException e) {
-                throw new UncheckedIOException(
-                        new IOException("'" + file + "' cannot be written; XDG_CACHE_HOME selects another cache", e));
+                String cause = e instanceof FileSystemException named ? named.getReason() : e.getMessage();
+                String reason = cause == null ? "" : ": " + cause;
+                throw new UncheckedIOException(new IOException(
+                        "'" + file + "' cannot be written" + reason + "; XDG_CACHE_HOME selects another cache", e));
             }
         }
         return file;

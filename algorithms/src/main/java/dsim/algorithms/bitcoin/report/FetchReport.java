@@ -15,6 +15,7 @@ import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
+import dsim.algorithms.bitcoin.client.Failure;
 import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.validation.ChainContext;
@@ -34,6 +35,7 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -154,7 +156,27 @@ public final class FetchReport implements LiveObserver {
                                 "; ",
                                 "no peer delivered the block" + (isDone ? "" : " in time")
                                         + (failures.isEmpty() ? "" : ": "),
-                                "")));
+                                networkHint())));
+    }
+
+    /**
+     * A node of another network closes the connection without a word. Its port shows the network, and nodes of regtest often
+     * have ports of their own.
+     */
+    private String networkHint() {
+        return failures.stream()
+                .filter(failed -> !options.saveBlocks()
+                        && failed.failure() == Failure.DISCONNECTED
+                        && failed.sentence().contains("before its version message"))
+                .map(failed -> Arrays.stream(BitcoinNetwork.values())
+                        .filter(usual -> failed.peer().toString().endsWith(":" + usual.port()))
+                        .findFirst()
+                        .orElse(BitcoinNetwork.REGTEST))
+                .filter(other -> other != network)
+                .map(other -> other.name().toLowerCase(Locale.ROOT))
+                .map(name -> ". If it is a node of " + name + ", give --network " + name)
+                .findFirst()
+                .orElse("");
     }
 
     private Optional<String> shortage(Fetched block) {
@@ -174,6 +196,11 @@ public final class FetchReport implements LiveObserver {
                 .reactions(reactions.build())
                 .source(source(block))
                 .document(progress));
+    }
+
+    @Override
+    public Optional<Document> replayedReport(ProgressListener progress) {
+        return options.saveBlocks() ? saved.verified().map(SavedBlocks::unsaved) : report(progress);
     }
 
     @Override

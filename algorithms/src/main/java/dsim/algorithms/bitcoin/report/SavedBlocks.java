@@ -42,16 +42,26 @@ final class SavedBlocks {
 
     /** Saves verified blocks, and reports it. */
     static Document save(ImmutableList<Block> chain) {
+        return report(
+                chain, " and saved", Facts.fact("file", MainBlocks.save(chain).toString()));
+    }
+
+    /** Reports verified blocks of a recording. */
+    static Document unsaved(ImmutableList<Block> chain) {
+        return report(chain, "", Facts.fact("file", "none: a replay saves no blocks"));
+    }
+
+    private static Document report(ImmutableList<Block> chain, String outcome, Facts.Fact file) {
         int height = chain.size() - 1;
         return Document.of(
                 "Blocks of Bitcoin's main network",
                 Status.PASS,
-                "the blocks 0 to " + height + " are verified and saved",
+                "the blocks 0 to " + height + " are verified" + outcome,
                 List.of(Facts.of(
                         "",
                         "",
                         Facts.fact("height", height),
                         Facts.fact("hash", chain.get(height).hash()),
-                        Facts.fact("file", MainBlocks.save(chain).toString()))));
+                        file)));
     }
 }

@@ -66,8 +66,9 @@ public final class RecordingReplay {
     /** Adds what the live command showed: its failure, its own report, or its sections. */
     private void addResult(RunReport report, LiveObserver observer, Interruption interruption) {
         try (Percent percent = new Percent(console, "percent", 100)) {
-            Optional<Document> own =
-                    observer.failure().isPresent() ? Optional.empty() : observer.report(percent.listener(interruption));
+            Optional<Document> own = observer.failure().isPresent()
+                    ? Optional.empty()
+                    : observer.replayedReport(percent.listener(interruption));
             report.unreachable(observer.failure())
                     .sections(own.map(Document::sections).orElseGet(observer::sections));
             own.ifPresent(live -> report.fact(Facts.fact("result", live.title() + ": " + live.summary())));
