@@ -116,5 +116,8 @@ public final class Recorder implements StepSink, Closeable {
     @Override
     public void close() throws IOException {
         out.close();
+        if (hasFailed && bytes == 0) {
+            Files.deleteIfExists(file); // without its header it is no recording, and would block the next try
+        }
     }
 }

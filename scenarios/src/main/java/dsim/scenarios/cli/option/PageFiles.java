@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.option;
 
+import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
 import dsim.document.Document;
 import dsim.reports.print.CsvPrinter;
@@ -9,6 +10,7 @@ import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -29,20 +31,32 @@ record PageFiles(Console console, ResultFile page, PageProgram program, boolean 
             data.put(".csv", CsvPrinter.print(report).getBytes(StandardCharsets.UTF_8));
         }
         String hashes = data.values().stream().map(PageFiles::hash).collect(Collectors.joining(" "));
-        page.write(HtmlPrinter.print(report, program)
-                .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>"));
-        data.forEach((ending, bytes) -> writeBeside(ending, bytes, before));
+        String html = HtmlPrinter.print(report, program)
+                .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>");
+        Map<ResultFile, byte[]> files = new LinkedHashMap<>();
+        files.put(page, html.getBytes(StandardCharsets.UTF_8));
+        data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), bytes));
+        page.refuseInput();
+        Iterator<String> outcomes = ResultFile.storeAll(files).iterator();
+        console.report(page + outcomes.next());
+        Iterator<String> endings = data.keySet().iterator();
+        for (ResultFile file : Iterables.skip(files.keySet(), 1)) {
+            report(page.withEnding(endings.next()), file, outcomes.next());
+        }
     }
 
-    private void writeBeside(String ending, byte[] bytes, String pageBefore) {
-        ResultFile usual = page.withEnding(ending);
-        ResultFile file = usual;
+    /** The first file beside the page that is free, or belongs to the page. */
+    private ResultFile beside(String ending, byte[] bytes, String pageBefore) {
+        ResultFile file = page.withEnding(ending);
         for (int number = 2;
                 file.isTakenUnless(old -> pageBefore.contains(hash(old)) || Arrays.equals(old, bytes));
                 number++) {
             file = page.withEnding("-" + number + ending);
         }
-        String outcome = file.store(bytes);
+        return file;
+    }
+
+    private void report(ResultFile usual, ResultFile file, String outcome) {
         if (!file.name().equals(usual.name())) {
             console.report(usual + " is kept, since it does not belong to this page; " + file + outcome);
         } else if (!console.screen().isBrief()) {

@@ -1,15 +1,20 @@
 package dsim.scenarios.cli.option;
 
+import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -53,7 +58,7 @@ public final class ResultFile {
         return result;
     }
 
-    private void refuseInput() {
+    void refuseInput() {
         if (console.inputs().contain(file, console.directory(), true)) {
             throw new UsageException(
                     "'" + asked + "' is also an input of this command, and is not replaced: choose another name");
@@ -112,33 +117,75 @@ public final class ResultFile {
     /** As {@link #write(String)}, for binary content. */
     public void write(byte[] bytes) {
         refuseInput();
-        console.report(asked + store(bytes));
+        console.report(asked + storeAll(ImmutableMap.of(this, bytes)).get(0));
     }
 
-    /** Writes the file, and returns what has become of it, such as {@code " written"}. */
-    String store(byte[] bytes) {
+    /**
+     * Writes files that belong together. None is replaced before all are on the disk.
+     *
+     * @return what has become of each, such as {@code " written"}
+     */
+    static List<String> storeAll(Map<ResultFile, byte[]> contents) {
+        List<Draft> drafts = new ArrayList<>();
         try {
-            if (isSpecial(file)) {
-                Files.write(file, bytes, StandardOpenOption.WRITE);
-                return " written";
-            }
-            boolean isThere = Files.exists(file);
-            Path target = isThere ? file.toRealPath() : file;
-            if (isThere && Arrays.equals(Files.readAllBytes(target), bytes)) {
-                return " is unchanged";
-            }
-            // not Files.createTempFile, which restricts access to the owner
-            Path half = target.resolveSibling(
-                    "." + name() + "." + ProcessHandle.current().pid() + ".half");
+            contents.forEach((file, bytes) -> drafts.add(file.new Draft(bytes)));
+            drafts.forEach(Draft::write);
+            return drafts.stream().map(Draft::publish).toList();
+        } finally {
+            drafts.forEach(Draft::discard);
+        }
+    }
+
+    /** The new content of the file, under another name. */
+    private final class Draft {
+
+        private final byte[] bytes;
+        private final boolean isThere = Files.exists(file);
+        private Path target = file;
+
+        /** Empty if the file is unchanged, or is a device or pipe. */
+        private Optional<Path> half = Optional.empty();
+
+        Draft(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        void write() {
             try {
-                Files.write(half, bytes);
-                Files.move(half, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(half);
+                if (isSpecial(file) || isThere && Arrays.equals(Files.readAllBytes(file), bytes)) {
+                    return;
+                }
+                target = isThere ? file.toRealPath() : file;
+                // not Files.createTempFile, which restricts access to the owner
+                half = Optional.of(target.resolveSibling(
+                        "." + name() + "." + ProcessHandle.current().pid() + ".half"));
+                Files.write(half.get(), bytes);
+            } catch (IOException e) {
+                throw unwritten(e);
             }
-            return isThere ? " replaced" : " written";
-        } catch (IOException e) {
-            throw new UsageException("'" + asked + "' could not be written: " + IoErrors.of(e));
+        }
+
+        String publish() {
+            try {
+                if (half.isPresent()) {
+                    Files.move(half.get(), target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                    return isThere ? " replaced" : " written";
+                } else if (isSpecial(file)) {
+                    Files.write(file, bytes, StandardOpenOption.WRITE);
+                    return " written";
+                }
+                return " is unchanged";
+            } catch (IOException e) {
+                throw unwritten(e);
+            }
+        }
+
+        void discard() {
+            half.map(Path::toFile).ifPresent(File::delete);
+        }
+
+        private UsageException unwritten(IOException e) {
+            return new UsageException("'" + asked + "' could not be written: " + IoErrors.of(e));
         }
     }
 }
