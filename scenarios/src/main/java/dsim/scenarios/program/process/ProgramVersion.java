@@ -15,6 +15,7 @@ import dsim.scenarios.program.Language;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.Payload;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,8 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
         if (!scenario.hasPrograms()) {
             return Optional.empty();
         }
-        SortedMap<String, String> hashes = Maps.transformValues(filesOf(scenario), ProgramVersion::hash);
+        SortedMap<String, String> hashes = new TreeMap<>();
+        filesOf(scenario).forEach((name, file) -> hash(file).ifPresent(hash -> hashes.put(name, hash)));
         return Optional.of(
                 new ProgramVersion(Launcher.of(Language.PYTHON).version(), ImmutableSortedMap.copyOf(hashes)));
     }
@@ -76,9 +78,13 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
         return all;
     }
 
-    private static String hash(Path file) {
+    /** Empty if the file has vanished since it was found. */
+    private static Optional<String> hash(Path file) {
         try {
-            return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
+            return Optional.of(
+                    MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
         } catch (IOException e) {
             throw unreadable(e);
         }

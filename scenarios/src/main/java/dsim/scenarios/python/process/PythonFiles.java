@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
@@ -121,7 +122,7 @@ final class PythonFiles {
                 }
             } else if (entry.getName().endsWith(".py")) {
                 if ((importsByName ? Sets.union(moduleWords, dataWords) : moduleWords).containsAll(words)) {
-                    addSource(entry.toPath());
+                    addFoundSource(entry.toPath());
                 }
             } else if (entry.isFile() && isData(words, depth)) {
                 addData(entry.toPath());
@@ -152,6 +153,15 @@ final class PythonFiles {
                 .map(suffix -> Path.of(file + suffix))
                 .filter(Files::isRegularFile)
                 .forEach(each -> files.add(each));
+    }
+
+    /** Another process may remove a file after its directory was listed. */
+    private void addFoundSource(Path source) throws IOException {
+        try {
+            addSource(source);
+        } catch (NoSuchFileException e) {
+            files.remove(source);
+        }
     }
 
     private void addSource(Path source) throws IOException {
