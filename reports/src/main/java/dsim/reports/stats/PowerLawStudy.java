@@ -4,6 +4,10 @@ import dsim.document.Numbers;
 import dsim.random.Seed;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
+import org.apache.commons.math3.exception.ConvergenceException;
+import org.apache.commons.math3.exception.MathIllegalArgumentException;
+import org.apache.commons.math3.exception.MathIllegalStateException;
 
 /**
  * Tests whether values follow a power law: fit, goodness of fit, comparison with alternatives, and a verdict. An exponent
@@ -87,8 +91,24 @@ public record PowerLawStudy(
             Tail tail = Tail.of(tally, law.xMin());
             return new Alternatives(
                     law,
-                    LikelihoodRatio.of(tail, law, ExponentialLaw.fit(law.scale(), tail, law.xMin())),
-                    LikelihoodRatio.of(tail, law, LogNormalLaw.fit(law.scale(), tail, law.xMin())));
+                    compared("an exponential", tail, law, () -> ExponentialLaw.fit(law.scale(), tail, law.xMin())),
+                    compared("a log-normal", tail, law, () -> LogNormalLaw.fit(law.scale(), tail, law.xMin())));
+        }
+
+        private static LikelihoodRatio compared(String name, Tail tail, PowerLaw law, Supplier<TailLaw> fit) {
+            try {
+                LikelihoodRatio ratio = LikelihoodRatio.of(tail, law, fit.get());
+                if (!Double.isFinite(ratio.ratio())) {
+                    throw new ConvergenceException();
+                }
+                return ratio;
+            } catch (MathIllegalStateException | MathIllegalArgumentException e) {
+                double largest = tail.tally().value(tail.tally().distinct() - 1);
+                throw new IllegalArgumentException(
+                        "the comparison with " + name + " does not converge for values from " + law.xMin() + " to "
+                                + largest + ": remove those that stand for infinite or missing values",
+                        e);
+            }
         }
     }
 
@@ -115,7 +135,7 @@ public record PowerLawStudy(
      * Studies the values.
      *
      * @throws IllegalArgumentException if there are no two distinct positive values (from the given x<sub>min</sub> up), or
-     *     the scale is discrete and a value is not whole
+     *     the scale is discrete and a value is not whole, or a comparison does not converge
      */
     public static PowerLawStudy of(Tally tally, Plan plan) {
         return of(tally, plan, () -> {});

@@ -175,7 +175,8 @@ final class RunCommand implements Callable<Integer> {
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
                 : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
-        print(report(result, timeline, warnings).wallMillis(wallMillis), kept, scenario);
+        List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
+        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, scenario);
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -236,5 +237,27 @@ class SavedFilesTest {
                 .assertSays(1, "same seed as copy", "same seed as ada", "1 of 3");
         dsim("replay ada other --against task.yaml --seeds-from class.csv")
                 .assertSays(1, "not in the list", "Bob", "1 of 2 records accepted, 1 missing");
+    }
+
+    @Test
+    void keepsTheNameOfADownloadedScenarioAndWarnsOnce() throws IOException {
+        write("task.yaml", "scenario: task\n" + TASK);
+        write("task (1).yaml", "scenario: task\n" + TASK);
+
+        Shell.Said said = Shell.in(directory).run("run", "task (1).yaml", "--out", "record");
+
+        said.assertSays(0, "task, seed");
+        assertEquals(2, (said.out() + said.err()).split("the name differs", -1).length);
+        dsim("replay record --against task.yaml").assertSays(0);
+        assertEquals("task", Scenario.parse("scenario: task\n" + TASK).name());
+        assertEquals("scenario", Scenario.parse("scenario: ../task\n" + TASK).name());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1e308", "1.7976931348623157e308", "1e308\n1e308\n0.5"})
+    void saysThatAComparisonDoesNotConverge(String huge) throws IOException {
+        write("values.txt", "1\n2\n3\n5\n8\n".repeat(60) + huge);
+
+        dsim("measure powerlaw values.txt --bootstrap 0").assertSays(2, "does not converge");
     }
 }

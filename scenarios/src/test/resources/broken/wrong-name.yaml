@@ -1,4 +1,0 @@
-scenario: right-name
-stop: {at: 30s}
-nodes:
-  p: {run: bully, count: 7}
