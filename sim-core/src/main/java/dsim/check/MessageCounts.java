@@ -30,6 +30,7 @@ public final class MessageCounts implements TraceSink {
     private long delivered;
     private long dropped;
     private long duplicated;
+    private long retransmitted;
     private long bytes;
     private long timersFired;
 
@@ -69,6 +70,11 @@ public final class MessageCounts implements TraceSink {
         drop(drop);
     }
 
+    @Override
+    public void onRetransmission() {
+        retransmitted++;
+    }
+
     private void drop(TraceEvent event) {
         dropped++;
         reasons.merge(event.reason(), 1L, Long::sum);
@@ -102,6 +108,11 @@ public final class MessageCounts implements TraceSink {
 
     public long duplicated() {
         return duplicated;
+    }
+
+    /** The segments that simulated TCP has repeated. */
+    public long retransmitted() {
+        return retransmitted;
     }
 
     /** The copies that have neither arrived nor been dropped. Live, these include the messages to other programs. */

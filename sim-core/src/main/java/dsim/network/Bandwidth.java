@@ -72,9 +72,9 @@ public record Bandwidth(long bitsPerSecond, long waitNanosMax, boolean isFair) {
         return new Bandwidth(bitsPerSecond, waitNanosMax, fair);
     }
 
-    /** Whether a message passes the queue. */
-    boolean passes(int bytes) {
-        return isFair && bytes <= PACKET_BYTES;
+    /** Whether a message passes the queue. A segment of a larger transfer is bulk. */
+    boolean passes(int bytes, boolean isBulk) {
+        return isFair && !isBulk && bytes <= PACKET_BYTES;
     }
 
     /** Whether the rate is limited. */

@@ -9,6 +9,7 @@ public class DeliveryTimes {
     private int copies;
     private long first;
     private long second;
+    private long leavesAt;
     private DropReason reason = DropReason.LOSS;
 
     /** The number of copies that arrive: 0, 1 or 2. */
@@ -29,6 +30,18 @@ public class DeliveryTimes {
     /** Why no copy arrives. Undefined if one does. */
     public DropReason reason() {
         return reason;
+    }
+
+    /**
+     * Until when the message waits at its sender: for the uplink and the link, and for a downlink as far as it would wait there for
+     * longer than it travels. Internal: may change in any release.
+     */
+    public long leavesAt() {
+        return leavesAt;
+    }
+
+    void leaveAt(long nanos) {
+        leavesAt = nanos;
     }
 
     void clear() {

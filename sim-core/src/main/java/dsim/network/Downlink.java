@@ -27,10 +27,10 @@ final class Downlink {
      * @param at when its first bit reaches the line
      * @param now the present time; no later message reaches the line before
      */
-    long receivedAt(long at, long now, int bytes) {
+    long receivedAt(long at, long now, int bytes, boolean isBulk) {
         if (!bandwidth.isLimited()) {
             return at;
-        } else if (bandwidth.passes(bytes)) {
+        } else if (bandwidth.passes(bytes, isBulk)) {
             return at + bandwidth.nanos(bytes);
         }
         int first = length;

@@ -134,6 +134,24 @@ final class LinkFaults {
         return isAffected;
     }
 
+    /** Applies only the cuts, to a message that the other faults have passed. */
+    boolean cuts(int from, int to, long nowNanos) {
+        return affect(Cut.class, from, to, nowNanos, 0);
+    }
+
+    /** A latency under the slowdowns in force, which do not count it as affected. */
+    long slowed(int from, int to, long latencyNanos) {
+        double product = 1;
+        double sum = 0;
+        for (Begun begun : inForce) {
+            if (begun.fault instanceof Slow slow && slow.links().contains(from, to)) {
+                product *= slow.factor();
+                sum += slow.added().toNanos();
+            }
+        }
+        return Latency.bounded(latencyNanos * product + sum);
+    }
+
     boolean cuts() {
         return cuts;
     }

@@ -33,6 +33,7 @@ public final class Network implements DeprecatedNetworkMethods {
     private final int nodes;
     private final LinkTable paths;
     private final boolean limitsSending;
+    private final boolean isLatencyPerPair;
     private final Uplink[] uplinks;
     private final Downlink[] downlinks;
 
@@ -60,6 +61,7 @@ public final class Network implements DeprecatedNetworkMethods {
         this.uplinks = Arrays.stream(plan.up).map(Uplink::new).toArray(Uplink[]::new);
         this.downlinks = Arrays.stream(plan.down).map(Downlink::new).toArray(Downlink[]::new);
         this.limitsSending = uplinks.length > 0 || paths.limitsBandwidth();
+        this.isLatencyPerPair = plan.isLatencyPerPair;
         this.bursts = key.with("burst");
         this.losses = key.with("loss");
         this.duplicates = key.with("duplicate");
@@ -104,9 +106,19 @@ public final class Network implements DeprecatedNetworkMethods {
      * @throws IllegalArgumentException if the size is needed and out of range
      */
     public void route(int from, int to, long nowNanos, long message, int bytes, DeliveryTimes answer) {
+        route(from, to, nowNanos, message, bytes, /* isBulk= */ false, answer);
+    }
+
+    /**
+     * Routes a segment of TCP like a message. Internal: may change in any release.
+     *
+     * @param isBulk whether it is part of a larger transfer, and so does not pass others on a line with fair queueing
+     */
+    public void route(int from, int to, long nowNanos, long message, int bytes, boolean isBulk, DeliveryTimes answer) {
         Path path = path(from, to);
         answer.clear();
-        long sentAt = limitsSending && from != to ? sentAt(from, to, path.link, nowNanos, bytes) : nowNanos;
+        long sentAt = limitsSending && from != to ? sentAt(from, to, path.link, nowNanos, bytes, isBulk) : nowNanos;
+        answer.leaveAt(Math.max(nowNanos, sentAt));
         if (sentAt == FULL) {
             answer.drop(DropReason.QUEUE_FULL);
             return;
@@ -128,15 +140,35 @@ public final class Network implements DeprecatedNetworkMethods {
             answer.drop(DropReason.LOSS);
             return;
         }
-        arrive(from, to, path, nowNanos, sentAt + latency(path, latencies.answer(message)), bytes, answer);
+        long latency = latency(path, draw(latencies, from, to, message));
+        long atDownlink = arrive(from, to, path, nowNanos, sentAt + latency, bytes, isBulk, answer);
+        answer.leaveAt(sentAt + Math.max(0, atDownlink - latency));
         if (isDuplicated) {
-            arrive(from, to, path, nowNanos, sentAt + latency(path, secondLatencies.answer(message)), bytes, answer);
+            long second = latency(path, draw(secondLatencies, from, to, message));
+            arrive(from, to, path, nowNanos, sentAt + second, bytes, isBulk, answer);
         }
     }
 
+    /** The latency that a message would have now. Asking changes nothing. Internal: may change in any release. */
+    public long latencyNanos(int from, int to, long message) {
+        long latency = path(from, to).latency.nanos(draw(latencies, from, to, message));
+        return hasFaults ? faults.slowed(from, to, latency) : latency;
+    }
+
+    /** Whether a cut drops a message that was routed before and leaves now. Internal: may change in any release. */
+    public boolean cuts(int from, int to, long nowNanos) {
+        return hasFaults && faults.cuts(from, to, nowNanos);
+    }
+
+    private long draw(StreamKey question, int from, int to, long message) {
+        return isLatencyPerPair
+                ? latencies.at((long) Math.min(from, to) << Integer.SIZE | Math.max(from, to))
+                : question.answer(message);
+    }
+
     /** When a message has passed the uplink and the link's bandwidth limit, or {@link Bandwidth#FULL}. */
-    private long sentAt(int from, int to, Link link, long now, int bytes) {
-        long sentByNode = uplinks.length == 0 ? now : uplinks[from].sentAt(now, bytes);
+    private long sentAt(int from, int to, Link link, long now, int bytes, boolean isBulk) {
+        long sentByNode = uplinks.length == 0 ? now : uplinks[from].sentAt(now, bytes, isBulk);
         if (sentByNode == FULL || !link.bandwidth().isLimited()) {
             return sentByNode;
         }
@@ -166,22 +198,23 @@ public final class Network implements DeprecatedNetworkMethods {
         return hasFaults ? faults.slowed(latency) : latency;
     }
 
-    /** Adds a copy to the answer, after fifo order and the downlink have delayed it. */
-    private void arrive(int from, int to, Path path, long now, long at, int bytes, DeliveryTimes answer) {
+    /** Adds a copy to the answer, after fifo order and the downlink have delayed it. Returns its time at the downlink. */
+    private long arrive(
+            int from, int to, Path path, long now, long at, int bytes, boolean isBulk, DeliveryTimes answer) {
         long arrival = at;
         if (path.isFifo) {
             int slot = lastArrival.slot(from, to, now);
             arrival = Math.max(at, lastArrival.value(slot) + 1);
             lastArrival.set(slot, arrival);
         }
-        if (downlinks.length > 0 && from != to) {
-            arrival = downlinks[to].receivedAt(arrival, now, bytes);
-        }
-        if (arrival == FULL) {
+        long received =
+                downlinks.length > 0 && from != to ? downlinks[to].receivedAt(arrival, now, bytes, isBulk) : arrival;
+        if (received == FULL) {
             answer.drop(DropReason.QUEUE_FULL);
-        } else {
-            answer.add(arrival);
+            return 0;
         }
+        answer.add(received);
+        return received - arrival;
     }
 
     /**
@@ -249,6 +282,7 @@ public final class Network implements DeprecatedNetworkMethods {
         private final List<LinkTable.Rule> rules = new ArrayList<>();
         private Bandwidth[] up = UNLIMITED;
         private Bandwidth[] down = UNLIMITED;
+        private boolean isLatencyPerPair;
 
         private Builder(int nodes, Link link) {
             if (nodes < 0) {
@@ -287,6 +321,12 @@ public final class Network implements DeprecatedNetworkMethods {
          */
         public Builder downlink(NodeSet which, Bandwidth bandwidth) {
             down = with(down, which, bandwidth);
+            return this;
+        }
+
+        /** Sets whether latencies are drawn once for each pair of nodes, as for hosts at fixed distances. Default: no. */
+        public Builder latencyPerPair(boolean isPerPair) {
+            isLatencyPerPair = isPerPair;
             return this;
         }
 

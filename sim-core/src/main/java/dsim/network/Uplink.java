@@ -11,11 +11,11 @@ final class Uplink {
     }
 
     /** When a message sent now has passed the line, or {@link Bandwidth#FULL}. */
-    long sentAt(long now, int bytes) {
+    long sentAt(long now, int bytes, boolean isBulk) {
         if (!bandwidth.isLimited()) {
             return now;
         }
-        if (bandwidth.passes(bytes)) {
+        if (bandwidth.passes(bytes, isBulk)) {
             free = Math.max(now, free) + bandwidth.nanos(bytes);
             return now + bandwidth.nanos(bytes);
         }

@@ -1,6 +1,9 @@
 package dsim.sim;
 
-/** A segment of a simulated TCP connection, from its first transmission until it arrives. */
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What one side of a connection between actors sends: a message, or a step of opening or closing. */
 final class Segment {
 
     /** The ordinal is part of segment ids. */
@@ -16,6 +19,11 @@ final class Segment {
 
         boolean isReset() {
             return this == RST || this == REFUSAL;
+        }
+
+        /** Whether it has a place in the stream. */
+        boolean isInOrder() {
+            return this == DATA || this == FIN;
         }
 
         /** Whether the peer waits for this segment, and times out when its sender does. */
@@ -41,8 +49,8 @@ final class Segment {
     /** Whether its message has been reported as lost with the connection. */
     boolean isLost;
 
-    /** Whether the segment's event is its arrival; else it is the next retransmission. */
-    boolean isArriving;
+    /** The faults of its message, if they wait for its transmission in a flow. */
+    Optional<Consumer<Runnable>> faults = Optional.empty();
 
     Segment(Type type, StreamEndpoint from, int to, int sequence, Object payload, long id, int bytes) {
         this.type = type;

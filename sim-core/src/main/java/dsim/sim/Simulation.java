@@ -11,6 +11,7 @@ import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
 import dsim.network.Network;
+import dsim.network.TcpModel;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -66,7 +67,6 @@ public final class Simulation {
         MessageIds ids = new MessageIds(nodes.size());
         MessageEncoder encoder = new MessageEncoder(plan.encoding, plan.hasOneTransport(), plan.limits.frameBytes());
         datagrams = new DatagramRouter(scheduler, nodes, network, ids, encoder, trace, plan.needsSizes(network));
-        streams = new StreamRouter(scheduler, nodes, network, ids, encoder, trace);
         storages = new StorageRouter(scheduler, trace);
         faults = new FaultInjector(
                 scheduler,
@@ -76,7 +76,8 @@ public final class Simulation {
                 ImmutableMap.copyOf(plan.roles),
                 StreamKey.of(seed, "faults"),
                 plan.faults);
-        sockets = new SocketRouter(scheduler, nodes, network, faults, trace);
+        streams = new StreamRouter(scheduler, nodes, network, plan.tcp, faults, ids, encoder, trace);
+        sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, faults, trace);
         if (plan.programs.isEmpty()) {
             addNodes(plan, ids);
         } else {
@@ -173,9 +174,8 @@ public final class Simulation {
         }
         switch (EventSlots.kind(header)) {
             case DELIVER -> throw new AssertionError("unexpected DELIVER event");
-            case SEGMENT -> streams.onEvent((Segment) subject);
             case START, LAUNCH -> node.start();
-            case TASK -> ((Runnable) subject).run();
+            case SEGMENT, TASK -> ((Runnable) subject).run();
             case ACTION -> act(node, subject);
             case STORED -> storages.deliver(node, subject);
             case FAULT -> faults.begin((FaultInjector.ScheduledFault) subject);
@@ -240,6 +240,7 @@ public final class Simulation {
         private Limits limits = Limits.DEFAULT;
         private TieBreaking ties = TieBreaking.KEYED;
         private Encoding encoding = Encoding.WHERE_TRANSPORTS_DIFFER;
+        private TcpModel tcp = TcpModel.RENO;
 
         private Builder(Seed seed) {
             this.seed = seed;
@@ -336,6 +337,12 @@ public final class Simulation {
         /** Sets which messages are encoded. Default: {@link Encoding#WHERE_TRANSPORTS_DIFFER}. */
         public Builder encoding(Encoding encoding) {
             this.encoding = encoding;
+            return this;
+        }
+
+        /** Sets how connections use the network. Default: {@link TcpModel#RENO}. */
+        public Builder tcp(TcpModel tcp) {
+            this.tcp = tcp;
             return this;
         }
 

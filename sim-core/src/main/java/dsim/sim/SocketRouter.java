@@ -5,6 +5,7 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.network.DeliveryTimes;
 import dsim.network.Network;
+import dsim.network.TcpModel;
 import dsim.random.Rng;
 import dsim.sim.socket.ActorSockets;
 import dsim.sim.socket.Host;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Carries all messages of a run that has programs: actors and programs meet on the sockets of {@link dsim.sim.socket}. */
@@ -31,6 +33,7 @@ final class SocketRouter implements Router, Kernel {
     private final Scheduler scheduler;
     private final NodeTable nodes;
     private final Network network;
+    private final TcpModel tcp;
     private final FaultInjector faults;
     private final TraceDispatcher trace;
     private final Hosts all = new Hosts(this);
@@ -43,10 +46,17 @@ final class SocketRouter implements Router, Kernel {
     private final Map<Integer, ProgramDriver> programs = new TreeMap<>();
     private final Map<Integer, ActorSockets> actors = new TreeMap<>();
 
-    SocketRouter(Scheduler scheduler, NodeTable nodes, Network network, FaultInjector faults, TraceDispatcher trace) {
+    SocketRouter(
+            Scheduler scheduler,
+            NodeTable nodes,
+            Network network,
+            TcpModel tcp,
+            FaultInjector faults,
+            TraceDispatcher trace) {
         this.scheduler = scheduler;
         this.nodes = nodes;
         this.network = network;
+        this.tcp = tcp;
         this.faults = faults;
         this.trace = trace;
     }
@@ -130,6 +140,26 @@ final class SocketRouter implements Router, Kernel {
     public DeliveryTimes route(Address from, Address to, long id, int bytes) {
         network.route(from.index(), to.index(), now(), id, bytes, times);
         return times;
+    }
+
+    @Override
+    public Network network() {
+        return network;
+    }
+
+    @Override
+    public TcpModel tcp() {
+        return tcp;
+    }
+
+    @Override
+    public Optional<Consumer<Runnable>> postponeFaults() {
+        return faults.postpone();
+    }
+
+    @Override
+    public void onRetransmission() {
+        trace.retransmission();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dsim.sim;
 
 import dsim.actor.Address;
+import dsim.sim.tcp.Flow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,10 @@ final class StreamEndpoint {
 
     @Nullable
     StreamEndpoint other;
+
+    /** Carries what this side sends, from its first message on. */
+    @Nullable
+    Flow flow;
 
     boolean isOpen;
 

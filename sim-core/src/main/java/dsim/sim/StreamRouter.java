@@ -8,20 +8,25 @@ import dsim.codec.Transport;
 import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
 import dsim.network.Network;
-import dsim.sim.socket.Retransmission;
+import dsim.network.TcpModel;
+import dsim.sim.tcp.Flow;
+import dsim.sim.tcp.Retransmission;
+import dsim.sim.tcp.Write;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Simulated TCP: messages arrive in order and once, or the connection ends. A lost segment is retransmitted, so loss becomes
+ * Connections between actors: messages arrive in order and once, or the connection ends. A lost segment is retransmitted, so loss becomes
  * delay; a partition leads to a timeout. A node that is down refuses connections, and a crash resets them.
  *
- * <p>The retransmission timeout doubles from 200 ms (as in Linux, RFC 6298) to 3.2 s; the sender gives up 15 s after the first
- * transmission. Acknowledgements are not modelled: the sender knows at once that a segment is lost, and waits.
+ * <p>Messages travel in a {@link Flow}. Handshakes and resets are single packets that are repeated after a timeout, and so is
+ * everything in {@link TcpModel#SIMPLE}. The sender gives up when nothing has got through for 15 s.
  */
 final class StreamRouter implements Router {
 
@@ -35,6 +40,8 @@ final class StreamRouter implements Router {
     private final Scheduler scheduler;
     private final NodeTable nodes;
     private final Network network;
+    private final TcpModel tcp;
+    private final FaultInjector faults;
     private final MessageIds ids;
     private final MessageEncoder encoder;
     private final TraceDispatcher trace;
@@ -46,12 +53,16 @@ final class StreamRouter implements Router {
             Scheduler scheduler,
             NodeTable nodes,
             Network network,
+            TcpModel tcp,
+            FaultInjector faults,
             MessageIds ids,
             MessageEncoder encoder,
             TraceDispatcher trace) {
         this.scheduler = scheduler;
         this.nodes = nodes;
         this.network = network;
+        this.tcp = tcp;
+        this.faults = faults;
         this.ids = ids;
         this.encoder = encoder;
         this.trace = trace;
@@ -71,11 +82,14 @@ final class StreamRouter implements Router {
             drop(node.address, to, message, id, bytes, DropReason.OVERSIZE);
             return;
         }
+        Optional<Consumer<Runnable>> ownFaults = tcp == TcpModel.SIMPLE ? Optional.empty() : faults.postpone();
         if (endpoint == null) {
             endpoint = connect(node, to, receiver, id);
         }
         Object payload = encoder.encode(node, endpoint.peer, receiver < 0 ? node : nodes.get(receiver), message);
-        transmitWhenOpen(new Segment(Segment.Type.DATA, endpoint, receiver, endpoint.sent++, payload, id, bytes));
+        Segment data = new Segment(Segment.Type.DATA, endpoint, receiver, endpoint.sent++, payload, id, bytes);
+        data.faults = ownFaults;
+        transmitWhenOpen(data);
     }
 
     private int indexOfPeer(StreamEndpoint endpoint) {
@@ -144,13 +158,16 @@ final class StreamRouter implements Router {
             }
             return;
         }
+        if (tcp == TcpModel.RENO && segment.type.isInOrder()) {
+            flowOf(from, segment.to).write(new InFlow(segment));
+            return;
+        }
         long now = scheduler.now();
         if (segment.firstSentAt < 0) {
             segment.firstSentAt = now;
         }
         if (segment.to < 0) {
-            segment.isArriving = true;
-            schedule(segment, now + 1, from.node.index);
+            schedule(now + 1, from.node.index, segment, () -> arrive(segment));
             return;
         }
         network.route(
@@ -160,10 +177,11 @@ final class StreamRouter implements Router {
                 segment.id + segment.transmissions,
                 segment.bytes + HEADER_BYTES,
                 times);
-        segment.transmissions++;
+        if (segment.transmissions++ > 0) {
+            trace.retransmission();
+        }
         if (times.copies() > 0) {
-            segment.isArriving = true;
-            schedule(segment, times.first(), segment.to);
+            schedule(times.first(), segment.to, segment, () -> arrive(segment));
         } else if (segment.type != Segment.Type.RST) {
             retransmitOrGiveUp(segment, now);
         }
@@ -171,8 +189,8 @@ final class StreamRouter implements Router {
 
     private void retransmitOrGiveUp(Segment segment, long now) {
         if (now - segment.firstSentAt < GIVE_UP_NANOS) {
-            segment.isArriving = false;
-            schedule(segment, now + Retransmission.timeoutNanos(segment.transmissions), segment.to);
+            long timeout = Retransmission.timeoutNanos(tcp, segment.transmissions);
+            schedule(now + timeout, segment.to, segment, () -> transmit(segment));
             return;
         }
         abandon(segment, DisconnectReason.TIMED_OUT);
@@ -182,20 +200,86 @@ final class StreamRouter implements Router {
         }
     }
 
-    private void schedule(Segment segment, long timeNanos, int node) {
-        scheduler.add(timeNanos, EventSlots.Kind.SEGMENT, node, segment.from.node.index, segment, segment.id);
+    private void schedule(long timeNanos, int node, Segment segment, Runnable task) {
+        scheduler.add(timeNanos, EventSlots.Kind.SEGMENT, node, segment.from.node.index, task, segment.id);
+    }
+
+    // ---- flows
+
+    private Flow flowOf(StreamEndpoint from, int to) {
+        if (from.flow == null) {
+            from.flow = new Flow(network, from.node.index, to, new Sender(from, to));
+        }
+        return from.flow;
+    }
+
+    private final class Sender implements Flow.Connection {
+
+        private final StreamEndpoint from;
+        private final int to;
+
+        Sender(StreamEndpoint from, int to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        public long now() {
+            return scheduler.now();
+        }
+
+        @Override
+        public void schedule(long atNanos, long key, Runnable task) {
+            scheduler.add(atNanos, EventSlots.Kind.SEGMENT, to, from.node.index, task, key);
+        }
+
+        @Override
+        public long patienceNanos() {
+            return GIVE_UP_NANOS;
+        }
+
+        @Override
+        public boolean readsParts() {
+            return false;
+        }
+
+        @Override
+        public boolean isOver() {
+            return from.isOver();
+        }
+
+        @Override
+        public void onRetransmission() {
+            trace.retransmission();
+        }
+
+        @Override
+        public void onTimeout() {
+            disconnect(from, DisconnectReason.TIMED_OUT);
+        }
+    }
+
+    private final class InFlow extends Write {
+
+        private final Segment segment;
+
+        InFlow(Segment segment) {
+            super(segment.id, segment.bytes, segment.faults);
+            this.segment = segment;
+        }
+
+        @Override
+        protected void onArrival() {
+            arrive(segment);
+        }
+
+        @Override
+        protected void onLost(boolean hasTimedOut) {
+            lose(segment, hasTimedOut ? DisconnectReason.TIMED_OUT : DisconnectReason.RESET);
+        }
     }
 
     // ---- receiving
-
-    /** Processes the event of a segment: its arrival or its next transmission. */
-    void onEvent(Segment segment) {
-        if (segment.isArriving) {
-            arrive(segment);
-        } else {
-            transmit(segment);
-        }
-    }
 
     private void arrive(Segment segment) {
         StreamEndpoint from = segment.from;

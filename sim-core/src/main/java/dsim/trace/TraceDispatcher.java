@@ -88,6 +88,13 @@ public final class TraceDispatcher {
         }
     }
 
+    /** Calls {@link TraceSink#onRetransmission} of the sinks that read drops. */
+    public void retransmission() {
+        for (TraceSink reader : sinks[Kind.DROP.ordinal()]) {
+            reader.onRetransmission();
+        }
+    }
+
     private boolean isRead(Kind kind) {
         return (read & 1 << kind.ordinal()) != 0;
     }

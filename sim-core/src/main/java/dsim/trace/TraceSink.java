@@ -29,6 +29,9 @@ public interface TraceSink {
      */
     default void onLostWithConnection(TraceEvent drop) {}
 
+    /** Learns that simulated TCP repeats a segment, if it reads drops. This is no event either. */
+    default void onRetransmission() {}
+
     /** Receives the time at which the run of a scenario has ended, before checks and metrics are read. */
     default void onEndOfRun(long endNanos) {}
 

@@ -25,7 +25,9 @@ final class DownlinkTest {
                 int at = now + 1 + chance.below(300);
                 int bytes = 1 + chance.below(2 * load);
                 assertEquals(
-                        slowly(taken, at, bytes), line.receivedAt(at, now, bytes), "message " + i + " at load " + load);
+                        slowly(taken, at, bytes),
+                        line.receivedAt(at, now, bytes, false),
+                        "message " + i + " at load " + load);
             }
         }
     }
@@ -50,7 +52,7 @@ final class DownlinkTest {
     void addsNoDelayWithoutALimit() {
         Downlink line = new Downlink(Bandwidth.unlimited());
 
-        assertEquals(10, line.receivedAt(10, 0, 1_000_000));
-        assertEquals(10, line.receivedAt(10, 0, 1_000_000));
+        assertEquals(10, line.receivedAt(10, 0, 1_000_000, false));
+        assertEquals(10, line.receivedAt(10, 0, 1_000_000, false));
     }
 }

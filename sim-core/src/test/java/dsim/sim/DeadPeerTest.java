@@ -66,9 +66,9 @@ class DeadPeerTest {
                         fault(50, Optional.empty(), new Fault.Crash(B)))
                 .transport(World.STREAM);
 
-        world.run(1000);
+        world.run(2000);
 
-        assertEquals(List.of("50 CRASH b 1", "206 DISCONNECT a b REFUSED"), world.story());
+        assertEquals(List.of("50 CRASH b 1", "1006 DISCONNECT a b REFUSED"), world.story());
     }
 
     @Test

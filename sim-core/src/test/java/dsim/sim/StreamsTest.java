@@ -199,11 +199,11 @@ final class StreamsTest {
                 List.of(
                         "3 DELIVER b a 1",
                         "20 TIMER a short",
-                        // Tried at 20, 220, 620 ms: the second wait is 400 ms.
-                        "621 DELIVER b a short",
+                        // Tried at 20, 222, 626 ms: the round trip plus 200 ms, and twice that.
+                        "627 DELIVER b a short",
                         "10000 TIMER a long",
-                        // Tried 0, 200, 600, 1400, 3000, 6200, 9400, 12600 and 15800 ms after the first attempt.
-                        "25800 DISCONNECT a b TIMED_OUT"),
+                        // The last attempt is 15 s after the first.
+                        "25000 DISCONNECT a b TIMED_OUT"),
                 world.story());
     }
 

@@ -7,7 +7,7 @@ expected: >
 
 stop: {at: 300s}
 
-network: {latency: 20ms}
+network: {latency: 20ms, tcp: simple}   # like the formulas, without the headers and windows of TCP
 
 nodes:
   server: {run: file-transfer, up: {rate: 10Mbit/s, queue: 1h, fair: true}}

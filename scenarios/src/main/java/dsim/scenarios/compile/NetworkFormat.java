@@ -10,6 +10,7 @@ import dsim.network.Latency;
 import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.network.Order;
+import dsim.network.TcpModel;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.model.LinkChange;
 import dsim.scenarios.model.LinkRule;
@@ -158,11 +159,26 @@ final class NetworkFormat {
             ValueTypes.oneOf(ImmutableMap.of("objects", Encoding.WHERE_TRANSPORTS_DIFFER, "always", Encoding.ALWAYS)),
             "objects",
             "always: encode every message, as on a real network");
+    private static final Parameter<TcpModel> TCP = Parameter.of(
+            "tcp",
+            ValueTypes.oneOf(TcpModel.class),
+            "reno",
+            "reno: TCP as on Linux; simple: each message is one packet");
+    private static final Parameter<Boolean> PER_PAIR = Parameter.of(
+            "latency-per",
+            ValueTypes.oneOf(ImmutableMap.of("message", false, "pair", true)),
+            "message",
+            "pair: draw one latency for each pair of nodes");
 
     static final ValueType<NetworkPlan> NETWORK = RecordType.of(
             "a mapping such as {latency: 5ms}",
-            Parameters.of(BASE).and(CHANGES).and(ImmutableList.of(LINKS, CODEC)),
-            v -> new NetworkPlan(change(v, Optional.empty()).of(v.get(BASE)), v.get(LINKS), v.get(CODEC)));
+            Parameters.of(BASE).and(CHANGES).and(ImmutableList.of(PER_PAIR, LINKS, CODEC, TCP)),
+            v -> new NetworkPlan(
+                    change(v, Optional.empty()).of(v.get(BASE)),
+                    v.get(LINKS),
+                    v.get(CODEC),
+                    v.get(TCP),
+                    v.get(PER_PAIR)));
 
     private NetworkFormat() {}
 

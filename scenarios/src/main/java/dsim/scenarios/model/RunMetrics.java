@@ -41,7 +41,8 @@ public final class RunMetrics {
             requests(ClientRequest.Outcome.DONE, "client requests that were carried out"),
             requests(ClientRequest.Outcome.REFUSED, "client requests that were turned down, or whose node was down"),
             requests(ClientRequest.Outcome.UNANSWERED, "client requests that may or may not have taken effect"),
-            count("timers.fired", "timers fired", MessageCounts::timersFired));
+            count("timers.fired", "timers fired", MessageCounts::timersFired),
+            count("tcp.retransmissions", "segments that simulated TCP has repeated", MessageCounts::retransmitted));
 
     private RunMetrics() {}
 

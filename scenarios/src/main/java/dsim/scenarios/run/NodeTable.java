@@ -140,7 +140,8 @@ public final class NodeTable {
                 .mapToInt(node -> indexes.get().getOrDefault(node, -1))
                 .toArray());
         int size = groups.values().stream().mapToInt(ImmutableList::size).sum();
-        Network.Builder network = Network.builder(size, scenario.network().base());
+        Network.Builder network = Network.builder(size, scenario.network().base())
+                .latencyPerPair(scenario.network().isLatencyPerPair());
         for (LinkRule rule : scenario.network().rules()) {
             NodeSet from = set.apply(rule.from());
             NodeSet to = set.apply(rule.to());

@@ -65,7 +65,8 @@ public final class RunReport {
             "requests.refused",
             "requests.unanswered",
             "dropped.by-reason",
-            "timers.fired");
+            "timers.fired",
+            "tcp.retransmissions");
 
     private final RunResult result;
     private final Scenario scenario;
@@ -444,7 +445,13 @@ public final class RunReport {
         return number("messages.sent") + " sent (" + number("messages.bytes") + " bytes), "
                 + number("messages.delivered") + " delivered, " + number("messages.dropped") + " dropped"
                 + (dropped.isEmpty() ? "" : " (" + dropped + ")") + ", " + number("messages.duplicated")
-                + " duplicated" + balance() + "; " + number("timers.fired") + " timers fired";
+                + " duplicated" + balance() + retransmissions() + "; " + number("timers.fired") + " timers fired";
+    }
+
+    private String retransmissions() {
+        Measured repeated = result.metrics().get("tcp.retransmissions");
+        long count = repeated == null ? 0 : (long) repeated.value().orElse(0);
+        return count == 0 ? "" : "; " + Numbers.counted(count, "TCP segment") + " retransmitted";
     }
 
     /** What the counts lack to add up, if anything. */

@@ -48,6 +48,7 @@ public final class ScenarioRun {
                 .faults(scenario.faults())
                 .limits(Limits.DEFAULT.withEvents(scenario.stop().maxEvents()))
                 .ties(scenario.ties())
+                .tcp(scenario.network().tcp())
                 .encoding(scenario.network().bytes());
         ImmutableMap<Address, HostPlan> hosts = HostPlans.of(scenario);
         hosts.forEach(plan::host);

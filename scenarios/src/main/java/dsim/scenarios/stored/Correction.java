@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.algorithm.Revision;
+import dsim.codec.Transport;
+import dsim.network.TcpModel;
 import dsim.scenarios.model.Scenario;
 import java.util.Map;
 
@@ -17,6 +19,8 @@ public record Correction(String owner, Revision revision) {
 
     private static final String DSIM = "dsim";
 
+    private static final Revision TCP = new Revision(4, "TCP takes as long as on Linux", ImmutableSet.of());
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -26,7 +30,8 @@ public record Correction(String owner, Revision revision) {
             new Revision(
                     3,
                     "unanswered operations that no read has seen do not leave a history undecided",
-                    ImmutableSet.of("linearizable")));
+                    ImmutableSet.of("linearizable")),
+            TCP);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -42,7 +47,15 @@ public record Correction(String owner, Revision revision) {
         return byOwner(scenario).entrySet().stream()
                 .flatMap(owner -> owner.getValue().stream().map(revision -> new Correction(owner.getKey(), revision)))
                 .filter(each -> each.revision.number() > stored.getOrDefault(each.owner, Revision.FIRST))
+                .filter(each -> !each.revision.equals(TCP) || usesReno(scenario))
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    private static boolean usesReno(Scenario scenario) {
+        return scenario.network().tcp() == TcpModel.RENO
+                && (scenario.hasPrograms()
+                        || scenario.groups().stream()
+                                .anyMatch(group -> group.program().transport().kind() == Transport.Kind.STREAM));
     }
 
     private static ImmutableMap<String, ImmutableList<Revision>> byOwner(Scenario scenario) {

@@ -4,6 +4,7 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.migration.DefinitionMigration;
 import dsim.scenarios.stored.migration.RecordMigration;
 import dsim.scenarios.yaml.TextFile;
 import java.util.Map;
@@ -33,6 +34,11 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
         String text = TextFile.decodeLenient(content);
         Map<?, ?> fields = RecordMigration.record(JsonReader.object(text));
         return new StoredRecord(text, fields, Origin.parse(fields, FORMAT));
+    }
+
+    /** Whether the record is of a release that had only the simple model of TCP. */
+    public boolean predatesTcpModels() {
+        return !DefinitionMigration.namesTcpModel(String.valueOf(fields.get("definition")));
     }
 
     public Results results() {

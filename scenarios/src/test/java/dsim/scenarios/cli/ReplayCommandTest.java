@@ -131,7 +131,7 @@ class ReplayCommandTest {
         "events": 162       | "events": "162"    | the number 'events' is missing
         "digest": "..       | "digest": "xc      | a digest must have 32 hexadecimal digits, not 'xc
         "marks"             | "Marks"            | the object 'marks' is missing
-        run: bully          | run: buly          | line 17 of its definition is invalid: unknown algorithm 'buly'.
+        run: bully          | run: buly          | line 19 of its definition is invalid: unknown algorithm 'buly'.
         "seed": 42,         | "seed" 42,         | invalid JSON, in line 11:
         """)
     void rejectsAChangedRecord(String before, String after, String why) throws IOException {

@@ -79,8 +79,10 @@ class ResolvedTextTest {
                 ties: keyed                                 # default
                 network:
                   preset: lan                               # default
+                  latency-per: message                      # default
                   links: []                                 # default
                   codec: objects                            # default
+                  tcp: reno                                 # default
                 nodes:
                   p:
                     run: ring                               # a.yaml:5

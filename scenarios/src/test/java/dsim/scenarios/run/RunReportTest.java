@@ -92,6 +92,7 @@ class RunReportTest {
                         "requests.done",
                         "requests.refused",
                         "requests.unanswered",
+                        "tcp.retransmissions",
                         "timers.fired"),
                 ImmutableList.copyOf(metrics.keySet()));
         Map<?, ?> election = (Map<?, ?>) Objects.requireNonNull(metrics.get("election.messages"));

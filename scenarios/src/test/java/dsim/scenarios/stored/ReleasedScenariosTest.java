@@ -53,9 +53,7 @@ class ReleasedScenariosTest {
         if (name.startsWith("bitcoin") && !name.equals("bitcoin-side-branch")) {
             MainNetwork.blocks();
         }
-        Scenario scenario = new ScenarioReader(AlgorithmRegistry.ofClassPath())
-                .read(name + ".yaml", ResourceLoader.folder(RELEASE.resolve("scenarios")), Overrides.none())
-                .orThrow();
+        Scenario scenario = read(name, Overrides.none());
         ImmutableList<Correction> corrections = Correction.since(ImmutableMap.of(), scenario);
         String corrected = correctedDigests().getProperty(name);
 
@@ -66,7 +64,12 @@ class ReleasedScenariosTest {
                     corrections.stream().anyMatch(each -> each.revision().changesEvents()),
                     name + " is in " + CORRECTED + ", but no revision changes its events");
             assertEquals(corrected, now.digest(), name + " differs from " + CORRECTED);
-            return;
+            scenario = read(name, Overrides.none().withSet("network.tcp=simple"));
+            corrections = Correction.since(ImmutableMap.of(), scenario);
+            if (corrections.stream().anyMatch(each -> each.revision().changesEvents())) {
+                return;
+            }
+            now = ScenarioRun.evaluate(scenario); // as the replay of a record does
         }
         assertEquals(
                 stored.get("digest"),
@@ -76,6 +79,12 @@ class ReleasedScenariosTest {
                 List.of(),
                 Results.of(stored).unexplainedIn(Results.of(now), corrections),
                 name + " has other results, and no revision names them");
+    }
+
+    private static Scenario read(String name, Overrides overrides) {
+        return new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read(name + ".yaml", ResourceLoader.folder(RELEASE.resolve("scenarios")), overrides)
+                .orThrow();
     }
 
     private static Properties correctedDigests() throws IOException {

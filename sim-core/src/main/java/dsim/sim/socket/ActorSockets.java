@@ -195,6 +195,7 @@ public final class ActorSockets {
             connection.waiting.forEach(Runnable::run);
             connection.waiting.clear();
         } else if (event instanceof SocketEvent.Received received) {
+            host.onRead(connection.socket, received.bytes().size());
             onBytes(
                     connection,
                     ByteBuffer.wrap(

@@ -14,6 +14,9 @@ final class Binding {
     final Host.Family family;
     boolean isListening;
 
+    /** Those of its connections. */
+    SocketBuffers buffers = SocketBuffers.DEFAULT;
+
     Binding(Host host, int socket, Transport.Kind kind, Address local, Host.Reuse reuse, Host.Family family) {
         this.host = host;
         this.socket = socket;

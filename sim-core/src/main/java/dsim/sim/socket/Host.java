@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.codec.Transport;
 import dsim.network.DropReason;
+import dsim.network.TcpModel;
 import dsim.random.Rng;
 import dsim.trace.TraceEvent;
 import java.util.ArrayDeque;
@@ -18,8 +19,8 @@ import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
 /**
- * The sockets of one node. The caller numbers them from 1, and binds each before it listens, connects or sends. Receive buffers
- * are the caller's. Addresses are IP addresses with ports.
+ * The sockets of one node. The caller numbers them from 1, and binds each before it listens, connects or sends. The caller keeps
+ * the bytes that it receives, and reports when they are {@linkplain #onRead read}. Addresses are IP addresses with ports.
  */
 public final class Host {
 
@@ -167,7 +168,7 @@ public final class Host {
 
     /** Opens a connection. The outcome is an event. */
     public void connect(int socket, Address to) {
-        TcpEndpoint endpoint = new TcpEndpoint(this, socket, binding(socket).source(to), to);
+        TcpEndpoint endpoint = new TcpEndpoint(this, socket, binding(socket).source(to), to, binding(socket).buffers);
         connections.put(socket, endpoint);
         endpoint.connect(binding(socket).family);
     }
@@ -181,6 +182,35 @@ public final class Host {
     /** Sends bytes on an open connection. The message stands for them in the trace. */
     public void write(int socket, Object message, ByteString bytes) {
         Optional.ofNullable(connections.get(socket)).ifPresent(endpoint -> endpoint.write(message, bytes));
+    }
+
+    /** Whether send buffers can fill. */
+    public boolean hasBuffers() {
+        return all.kernel.tcp() == TcpModel.RENO;
+    }
+
+    /** The free bytes in the send buffer of a connection. A write may exceed them; its caller should then wait. */
+    public int room(int socket) {
+        return Optional.ofNullable(connections.get(socket))
+                .map(TcpEndpoint::room)
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    /** Asks for the event {@link SocketEvent.Writable}. */
+    public void awaitRoom(int socket) {
+        Optional.ofNullable(connections.get(socket)).ifPresent(TcpEndpoint::awaitRoom);
+    }
+
+    /** So many more bytes of a connection were read, which makes room for the peer. */
+    public void onRead(int socket, int bytes) {
+        Optional.ofNullable(connections.get(socket)).ifPresent(endpoint -> endpoint.onRead(bytes));
+    }
+
+    /** Sets {@code SO_SNDBUF} and {@code SO_RCVBUF}, with 0 for the default. Connections inherit them from their listener. */
+    public void setBuffers(int socket, int sendOption, int receiveOption) {
+        SocketBuffers buffers = new SocketBuffers(sendOption, receiveOption);
+        Optional.ofNullable(bindings.get(socket)).ifPresent(binding -> binding.buffers = buffers);
+        Optional.ofNullable(connections.get(socket)).ifPresent(endpoint -> endpoint.setBuffers(buffers));
     }
 
     /** Sends a datagram. The message stands for it in the trace. */
@@ -204,7 +234,7 @@ public final class Host {
         hasEnded = true;
         for (Arrival arrival = inbox.poll(); arrival != null; arrival = inbox.poll()) {
             arrival.packet.ifPresent(this::drop);
-            if (arrival.packet.isPresent() || arrival.event instanceof SocketEvent.Accepted) {
+            if (arrival.event instanceof SocketEvent.Received || arrival.event instanceof SocketEvent.Accepted) {
                 close(arrival.event.socket(), true);
             }
         }

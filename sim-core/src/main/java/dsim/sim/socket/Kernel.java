@@ -3,7 +3,11 @@ package dsim.sim.socket;
 import dsim.actor.Address;
 import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
+import dsim.network.Network;
+import dsim.network.TcpModel;
 import dsim.trace.TraceEvent;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What sockets need of the simulation. Nodes are given by addresses that carry their index. */
 public interface Kernel {
@@ -21,11 +25,21 @@ public interface Kernel {
     /** The id of the next packet between two nodes. */
     long nextId(Address from, Address to);
 
+    Network network();
+
+    TcpModel tcp();
+
     /** Asks the network when the copies of a packet arrive. The result is valid until the next call. */
     DeliveryTimes route(Address from, Address to, long id, int bytes);
 
     /** Traces the sending of a message, and transmits it while the faults of this single message are in force. */
     void send(Packet packet, Runnable transmission);
+
+    /** Within {@link #send}: suspends those faults, and returns what runs a later transmission while they are in force. */
+    Optional<Consumer<Runnable>> postponeFaults();
+
+    /** Counts a segment that is repeated. */
+    void onRetransmission();
 
     /** Traces what happens to a message after it was sent. */
     void trace(TraceEvent.Kind kind, Packet packet, String reason);

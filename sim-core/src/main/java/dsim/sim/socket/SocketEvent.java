@@ -19,6 +19,9 @@ public sealed interface SocketEvent {
     /** A datagram, or the next bytes of a connection. */
     record Received(int socket, Address from, Address to, ByteString bytes) implements SocketEvent {}
 
+    /** A send buffer that was full has room for so many bytes. */
+    record Writable(int socket, int room) implements SocketEvent {}
+
     /** The peer sends nothing more. It may still receive. */
     record EndOfStream(int socket) implements SocketEvent {}
 

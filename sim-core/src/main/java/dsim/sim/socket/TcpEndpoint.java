@@ -6,6 +6,10 @@ import dsim.actor.DisconnectReason;
 import dsim.codec.Transport;
 import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
+import dsim.network.TcpModel;
+import dsim.sim.tcp.Flow;
+import dsim.sim.tcp.Retransmission;
+import dsim.sim.tcp.Write;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * One side of a TCP connection. As in an operating system, it works while its process is paused, and still sends what was written
  * after the process has ended. Only data is traced.
  *
- * <p>Acknowledgements of data are not modelled: the sender knows at once that a segment is lost, and repeats it after a timeout.
+ * <p>Writes travel in a {@link Flow}. The handshake consists of single packets that are repeated after a timeout, and so does
+ * everything in {@link TcpModel#SIMPLE}.
  */
 final class TcpEndpoint {
 
@@ -40,6 +45,15 @@ final class TcpEndpoint {
     /** The other side, from the handshake on. */
     private @Nullable TcpEndpoint peer;
 
+    /** Carries what this side sends, from the handshake on. */
+    private @Nullable Flow flow;
+
+    private SocketBuffers buffers;
+    private long readBytes;
+
+    /** The effect of the last segment of the handshake, if this side has sent it. */
+    private Runnable handshakeEnd = () -> {};
+
     private int sent;
     private int received;
 
@@ -55,13 +69,14 @@ final class TcpEndpoint {
     private boolean hasFailed;
     private boolean hasLostSegment;
 
-    TcpEndpoint(Host host, int socket, Address local, Address remote) {
+    TcpEndpoint(Host host, int socket, Address local, Address remote, SocketBuffers buffers) {
         this.host = host;
         this.kernel = host.all.kernel;
         this.socket = socket;
         this.local = local;
         this.remote = remote;
         this.peerNode = remote;
+        this.buffers = buffers;
     }
 
     // ---- handshake
@@ -99,13 +114,28 @@ final class TcpEndpoint {
     private void onSynAck(Binding listener) {
         if (!isClosed) {
             TcpEndpoint server = new TcpEndpoint(
-                    listener.host, listener.host.nextAccepted(), /* local= */ remote, /* remote= */ local);
+                    listener.host,
+                    listener.host.nextAccepted(),
+                    /* local= */ remote,
+                    /* remote= */ local,
+                    listener.buffers);
             server.peer = this;
             server.peerNode = host.node;
             peer = server;
-            sendControl(inOrder(other -> other.onAck(listener)));
+            if (kernel.tcp() == TcpModel.RENO) {
+                openFlow(server);
+                server.openFlow(this);
+            }
+            handshakeEnd = inOrder(other -> other.onAck(listener));
+            sendControl(handshakeEnd);
             post(new SocketEvent.Connected(socket));
         }
+    }
+
+    private void openFlow(TcpEndpoint receiver) {
+        flow = new Flow(kernel.network(), host.node.index(), peerNode.index(), new Sender());
+        flow.setSendBuffer(buffers.sendBytes());
+        receiver.offerWindow();
     }
 
     private void onAck(Binding listener) {
@@ -121,16 +151,26 @@ final class TcpEndpoint {
 
     void write(Object message, ByteString bytes) {
         Packet packet = new Packet(nextId(), host.node, peerNode, message, bytes);
-        Runnable effect = inOrder(other -> other.onData(packet));
-        kernel.send(packet, new Segment(host.node, peerNode, packet.id(), Optional.of(packet), effect)::transmit);
+        Flow open = flow;
+        if (open == null) {
+            Runnable effect = inOrder(other -> other.onData(bytes, Optional.of(packet)));
+            kernel.send(packet, new Segment(host.node, peerNode, packet.id(), Optional.of(packet), effect)::transmit);
+        } else {
+            kernel.send(packet, () -> open.write(new DataWrite(packet, kernel, this)));
+        }
     }
 
-    private void onData(Packet packet) {
+    /**
+     * Receives bytes.
+     *
+     * @param completed the message that ends with them
+     */
+    void onData(ByteString bytes, Optional<Packet> completed) {
         if (!isClosed) {
-            host.post(new SocketEvent.Received(socket, remote, local, packet.bytes()), Optional.of(packet));
+            host.post(new SocketEvent.Received(socket, remote, local, bytes), completed);
             return;
         }
-        host.drop(packet);
+        completed.ifPresent(host::drop);
         if (hasFailed) {
             resetOutOfOrder();
         } else {
@@ -151,7 +191,7 @@ final class TcpEndpoint {
     void shutdown() {
         if (!hasSentFin) {
             hasSentFin = true;
-            sendControl(inOrder(other -> other.post(new SocketEvent.EndOfStream(other.socket))));
+            sendAfterData(other -> other.post(new SocketEvent.EndOfStream(other.socket)));
         }
     }
 
@@ -163,12 +203,24 @@ final class TcpEndpoint {
             shutdown();
         } else if (!hasSentReset) {
             hasSentReset = true;
-            sendControl(inOrder(other -> other.fail(DisconnectReason.RESET)));
+            reset();
+        }
+    }
+
+    /** As on loopback, the data that the peer has room for arrives before the reset. */
+    private void reset() {
+        Consumer<TcpEndpoint> effect = other -> other.fail(DisconnectReason.RESET);
+        if (flow == null || flow.fitsReceiveWindow()) {
+            sendAfterData(effect);
+        } else {
+            flow.abort();
+            sendControl(() -> arrive(effect));
         }
     }
 
     private void fail(DisconnectReason reason) {
         hasFailed = true;
+        Optional.ofNullable(flow).ifPresent(Flow::abort);
         post(new SocketEvent.Failed(socket, peerNode, reason));
         isClosed = true;
     }
@@ -177,6 +229,38 @@ final class TcpEndpoint {
         if (!isClosed) {
             host.post(event, Optional.empty());
         }
+    }
+
+    // ---- buffers
+
+    int room() {
+        return flow == null || hasFailed ? Integer.MAX_VALUE : flow.room();
+    }
+
+    void awaitRoom() {
+        Objects.requireNonNull(flow).awaitRoom(() -> post(new SocketEvent.Writable(socket, room())));
+    }
+
+    void setBuffers(SocketBuffers sizes) {
+        buffers = sizes;
+        Optional.ofNullable(flow).ifPresent(open -> open.setSendBuffer(sizes.sendBytes()));
+        offerWindow();
+    }
+
+    void onRead(int bytes) {
+        readBytes += bytes;
+        offerWindow();
+    }
+
+    private void offerWindow() {
+        if (peer != null && peer.flow != null) {
+            peer.flow.setReceiveWindow(readBytes, buffers.receiveBytes(readBytes));
+        }
+    }
+
+    int receiveBufferOfPeer() {
+        TcpEndpoint other = Objects.requireNonNull(peer);
+        return other.buffers.receiveBytes(other.readBytes);
     }
 
     // ---- segments
@@ -202,6 +286,68 @@ final class TcpEndpoint {
                 next.run();
             }
         };
+    }
+
+    /** Something has arrived in its turn. Like every segment, it can take the place of a lost end of the handshake. */
+    void arrive(Consumer<TcpEndpoint> effect) {
+        if (hasLostSegment) {
+            handshakeEnd.run();
+        }
+        inOrder(effect).run();
+    }
+
+    private void sendAfterData(Consumer<TcpEndpoint> effect) {
+        if (flow == null) {
+            sendControl(inOrder(effect));
+            return;
+        }
+        flow.write(new Write(nextId(), 0, Optional.empty()) {
+            @Override
+            protected void onArrival() {
+                arrive(effect);
+            }
+
+            @Override
+            protected void onLost(boolean hasTimedOut) {}
+        });
+    }
+
+    private final class Sender implements Flow.Connection {
+
+        @Override
+        public long now() {
+            return kernel.now();
+        }
+
+        @Override
+        public void schedule(long atNanos, long key, Runnable task) {
+            kernel.schedule(atNanos, peerNode, key, task);
+        }
+
+        @Override
+        public long patienceNanos() {
+            return SEND_NANOS_MAX;
+        }
+
+        @Override
+        public boolean readsParts() {
+            return true;
+        }
+
+        @Override
+        public boolean isOver() {
+            return hasFailed;
+        }
+
+        @Override
+        public void onRetransmission() {
+            kernel.onRetransmission();
+        }
+
+        @Override
+        public void onTimeout() {
+            fail(DisconnectReason.TIMED_OUT);
+        }
     }
 
     private void sendControl(Runnable arrival) {
@@ -235,13 +381,16 @@ final class TcpEndpoint {
                 data.ifPresent(packet -> kernel.drop(packet, DropReason.CLOSED));
                 return;
             }
+            if (transmissions > 0) {
+                kernel.onRetransmission();
+            }
             int bytes = HEADER_BYTES + data.map(packet -> packet.bytes().size()).orElse(0);
             DeliveryTimes times = kernel.route(from, to, id + transmissions++, bytes);
             if (times.copies() > 0) {
                 kernel.schedule(times.first(), to, id, arrival);
             } else {
                 hasLostSegment = true;
-                long next = Math.min(giveUpAt, kernel.now() + Retransmission.timeoutNanos(transmissions));
+                long next = Math.min(giveUpAt, kernel.now() + Retransmission.timeoutNanos(kernel.tcp(), transmissions));
                 kernel.schedule(next, from, id, this::transmit);
             }
         }

@@ -211,7 +211,7 @@ public final class DistributionStudy {
                                 + " intervals if there are at least 10 runs (--runs) and enough of them differ.",
                         "F/u is the time in which a node uploads the file: one hour in the textbook (Kurose, Ross),"
                                 + " 134 s in these runs, with 64 pieces of 256 KiB and u = 1 Mbit/s. The server has u_s ="
-                                + " 10 u.",
+                                + " 10 u. Like the formulas, the runs leave out the headers and windows of TCP (tcp: simple).",
                         "The lower bounds assume that the file can be divided without limit. A piece can be passed on"
                                 + " only when it is complete: with 64 pieces and equal uplinks, 1000 nodes need at least"
                                 + " (64 + ⌊log2 1000⌋)/64 = 1.14 (Mundinger, Weber, Weiss)."));

@@ -62,7 +62,7 @@ record DistributionTrial(boolean isSwarm, int nodes, long seed) {
     private String server() {
         return text("""
                 stop: {when: quiescent}
-                network: {latency: 20ms}
+                network: {latency: 20ms, tcp: simple}
                 nodes:
                   server: {run: file-transfer, up: {rate: 10Mbit/s, queue: 100h}, params: {size: 16MiB}}
                   client: {run: file-transfer, count: %d, up: 1Mbit/s, down: 20Mbit/s, params: {size: 16MiB}}
@@ -72,7 +72,7 @@ record DistributionTrial(boolean isSwarm, int nodes, long seed) {
     private String swarm() {
         return text("""
                 stop: {at: 1000s}
-                network: {latency: 20ms}
+                network: {latency: 20ms, tcp: simple}
                 nodes:
                   tracker: {run: torrent-tracker, params: {announce-every: 1min}}
                   seed:

@@ -227,9 +227,10 @@ public final class Submissions {
     private Optional<String> otherScenario(RecordedRun run, String seed) {
         boolean isOtherEdition = console.algorithms().scenarios().has(expected)
                 && !run.record().plan().version().equals(BuildVersion.number());
-        Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition);
+        boolean withTcp = !run.stored().predatesTcpModels();
+        Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition, withTcp);
         return wanted.map(tree -> TreeDifference.first(
-                        compared(run.reading(), !isOtherEdition).orElseThrow(), tree))
+                        compared(run.reading(), !isOtherEdition, withTcp).orElseThrow(), tree))
                 .orElse(Optional.of("the seed '" + seed + "' is invalid"))
                 .map(difference -> "another scenario: " + difference
                         + (isOtherEdition
@@ -239,11 +240,14 @@ public final class Submissions {
     }
 
     /** A scenario without what may differ between users and releases. */
-    private static Optional<Tree.Mapping> compared(ParseResult scenario, boolean withProse) {
+    private static Optional<Tree.Mapping> compared(ParseResult scenario, boolean withProse, boolean withTcp) {
         return scenario.definition().flatMap(Submissions::tree).map(tree -> {
             if (!withProse) {
                 tree.remove("question");
                 tree.remove("expected");
+            }
+            if (!withTcp && tree.value("network").orElseThrow() instanceof Tree.Mapping network) {
+                network.remove("tcp");
             }
             tree.mappingsIn("nodes").values().forEach(group -> group.remove("edition"));
             return ProgramPaths.withoutDirectories(tree);

@@ -56,6 +56,7 @@ final class NodeProgram implements Program {
                 .put("preemptive", node.config().switches().arePreemptive())
                 .put("switches", node.config().switches().lines())
                 .put("host", machine.host().name())
+                .put("buffers", machine.host().hasBuffers())
                 .put("ip", machine.host().ip())
                 .put("seed", Long.toUnsignedString(machine.random("process").nextLong()))
                 .buildOrThrow();
@@ -141,6 +142,9 @@ final class NodeProgram implements Program {
             case "read" -> run.onRead(Path.of(text(words, 0)));
             case "lost" -> sockets.reportLoss(words);
             case "port" -> sockets.reportPort(words);
+            case "room" -> sockets.reportRoom(words);
+            case "consumed" -> sockets.onConsumed(words);
+            case "buffers" -> sockets.setBuffers(words);
             case "locks" -> process.awaitEndAtClose();
             case "missing" ->
                 throw new ProgramException(node.name() + ": Python finds no module '"

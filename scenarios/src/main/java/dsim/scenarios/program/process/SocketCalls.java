@@ -60,6 +60,8 @@ final class SocketCalls {
                     received.from().port(),
                     received.to().host(),
                     received.bytes().toHex());
+        } else if (event instanceof SocketEvent.Writable writable) {
+            process.send("writable", event.socket(), writable.room());
         } else if (event instanceof SocketEvent.EndOfStream) {
             process.send("eof", event.socket());
         } else if (event instanceof SocketEvent.Unreachable) {
@@ -110,6 +112,28 @@ final class SocketCalls {
     /** Answers which port a socket has got by {@code autobind}, likewise without a trace. */
     void reportPort(List<String> words) {
         process.send(untracedHost.portOf(socket(words)));
+    }
+
+    /** Answers how many bytes a send buffer has room for, without a trace. If none, the event {@code writable} follows. */
+    void reportRoom(List<String> words) {
+        int socket = socket(words);
+        int room = untracedHost.room(socket)
+                - (held.containsKey(socket) ? held.get(socket).size() : 0);
+        if (room <= 0) {
+            flush();
+            untracedHost.awaitRoom(socket);
+        }
+        process.send(Math.max(0, room));
+    }
+
+    /** The process has read bytes of a connection. Not traced. */
+    void onConsumed(List<String> words) {
+        untracedHost.onRead(socket(words), Integer.parseInt(words.get(1)));
+    }
+
+    /** The process has set the sizes of a socket's buffers. Not traced. */
+    void setBuffers(List<String> words) {
+        untracedHost.setBuffers(socket(words), Integer.parseInt(words.get(1)), Integer.parseInt(words.get(2)));
     }
 
     private static int socket(List<String> words) {

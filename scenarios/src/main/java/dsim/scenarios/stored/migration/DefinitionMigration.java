@@ -14,18 +14,30 @@ public final class DefinitionMigration {
     /** The last key that a group of programs had in release 0.2.0. */
     private static final Pattern WITHOUT_EDITION = Pattern.compile("(?m)^    exceptions: \\w+$(?!\\n    edition:)");
 
+    private static final Pattern NETWORK = Pattern.compile("(?m)^network:$");
+
     private DefinitionMigration() {}
 
     /** The definition that means now what the stored one meant in its format. */
     public static String from(long format, String stored) {
+        String definition =
+                namesTcpModel(stored) ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp: simple");
         if (format != 1) {
-            return WITHOUT_EDITION.matcher(stored).replaceAll("$0\n    edition: 1");
+            return WITHOUT_EDITION.matcher(definition).replaceAll("$0\n    edition: 1");
         }
-        String definition = stored;
         for (Map.Entry<String, String> implied : IMPLIED.entrySet()) {
             definition = definition.replaceAll(
                     "(?ms)^    run: " + implied.getKey() + "$.*?^    params:$", "$0\n      " + implied.getValue());
         }
         return definition;
+    }
+
+    /** Whether a definition names its model of TCP. Those of releases up to 0.3.0 do not, and mean the simple one. */
+    public static boolean namesTcpModel(String stored) {
+        return stored.lines()
+                .dropWhile(NETWORK.asPredicate().negate())
+                .skip(1)
+                .takeWhile(line -> line.startsWith(" "))
+                .anyMatch(line -> line.startsWith("  tcp:"));
     }
 }

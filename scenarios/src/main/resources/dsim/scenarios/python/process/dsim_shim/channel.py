@@ -1,7 +1,8 @@
 """The connection to dsim: lines of words, with texts and bytes in hexadecimal.
 
 Both sides work in lock step. dsim sends events and then `run`. The node sends commands and then `idle` or `exit`.
-Only `bind`, `resolve`, `name`, `port` and `lost` have a reply. The process ends when the connection closes.
+Only `bind`, `resolve`, `name`, `port`, `lost` and `room` have a reply.
+The process ends when the connection closes.
 """
 
 from __future__ import annotations

@@ -140,7 +140,13 @@ def _sendfile(descriptor: int, source: int, offset: int | None, count: int) -> A
     if sys._getframe(3).f_globals.get("__package__") == "asyncio":  # it then sends in pieces itself
         raise endpoints.error(errno.EINVAL)
     data = os.read(source, count) if offset is None else os.pread(source, count, offset)
-    return _write(descriptor, data) if data else 0
+    sent = 0
+    try:
+        sent = _write(descriptor, data) if data else 0
+    finally:
+        if offset is None and sent < len(data):
+            os.lseek(source, sent - len(data), os.SEEK_CUR)
+    return sent
 
 
 def _fcntl_of_file(descriptor: int, command: int, argument: Any = 0) -> Any:

@@ -6,7 +6,8 @@ import _socket
 import errno
 import itertools
 import os
-from _socket import SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
+import sys
+from _socket import SO_RCVBUF, SO_SNDBUF, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from collections import deque
 from collections.abc import Callable
 from typing import Any
@@ -18,6 +19,10 @@ FIRST_DESCRIPTOR = 500
 """Real files have lower ones."""
 
 WRITE_MAX = 1 << 20
+PAIR_BUFFER = 212992
+BUFFER_OPTION_MAX = 4 << 20
+BUFFER_MIN = {SO_SNDBUF: 4608, SO_RCVBUF: 2304}
+BUFFER_OPTIONS = (SOL_SOCKET, SO_SNDBUF), (SOL_SOCKET, SO_RCVBUF)
 IPV6_ONLY = _socket.IPPROTO_IPV6, _socket.IPV6_V6ONLY
 
 _FAILURES = {
@@ -26,6 +31,9 @@ _FAILURES = {
     "TIMED_OUT": errno.ETIMEDOUT,
     "UNRESOLVED": errno.ENETUNREACH,
 }
+
+has_buffers = True
+"""Whether a send buffer can fill. With the simple model of TCP, none does."""
 
 descriptors: dict[int, Endpoint] = {}
 
@@ -61,6 +69,8 @@ class Endpoint:
         self.options: dict[tuple[int, int], int | bytes] = {}
         self.groups: set[str] = set()
         self.stream = bytearray()
+        self.room = BUFFER_MIN[SO_SNDBUF] if has_buffers else sys.maxsize  # at least so much is free to send
+        self.claimed = 0  # bytes at the head of the stream, present or future, that have left the receive buffer
         self.datagrams: deque[tuple[bytes, Address]] = deque()
         self.backlog: deque[Endpoint] = deque()
         self.error = 0
@@ -96,7 +106,42 @@ class Endpoint:
         return bool(self.stream or self.datagrams or self.backlog or self.has_eof or self.error or self.is_idle())
 
     def is_writable(self) -> bool:
-        return not (self.is_connecting or self.is_listening)
+        return not self.is_listening and self.may_send()
+
+    def may_send(self) -> bool:
+        """Whether a call that sends would return or fail at once."""
+        return not self.is_connecting and (self._free() > 0 or self._is_broken())
+
+    def _is_broken(self) -> bool:
+        return self.is_shut or not self.is_connected or self.has_lost_twin()
+
+    def _free(self) -> int:
+        if self.twin and has_buffers and self.pipe_end is None:
+            return self.buffer_size(SO_SNDBUF) - len(self.twin.stream) + self.twin.claimed
+        return self.room
+
+    def buffer_size(self, option: int) -> int:
+        """Linux doubles the size that a program asks for."""
+        if asked := self._asked_size(option):
+            return max(BUFFER_MIN[option], 2 * asked)
+        if self.twin or self.kind == SOCK_DGRAM:
+            return PAIR_BUFFER
+        if option == SO_RCVBUF:
+            return 128 << 10
+        return 4 << 20 if self.was_connected else 16 << 10
+
+    def _asked_size(self, option: int) -> int:
+        value = self.options.get((SOL_SOCKET, option))
+        if value is None:
+            return 0
+        size = value if isinstance(value, int) else int.from_bytes(value[:4], sys.byteorder)
+        return BUFFER_OPTION_MAX if size < 0 else min(max(1, size), BUFFER_OPTION_MAX)
+
+    def report_buffers(self) -> None:
+        sizes = self._asked_size(SO_SNDBUF), self._asked_size(SO_RCVBUF)
+        if has_buffers and self.number and any(sizes):
+            self.room = min(self.room, BUFFER_MIN[SO_SNDBUF])
+            channel.send("buffers", self.number, *sizes)
 
     def has_lost_twin(self) -> bool:
         return self.twin is not None and not self.twin.references
@@ -133,6 +178,7 @@ class Endpoint:
             raise error(getattr(errno, reply))
         self.number, self.local = number, (address[0], int(reply))
         _bound[number] = self
+        self.report_buffers()
 
     def _versions(self) -> str:
         if self.family != _socket.AF_INET6:
@@ -159,16 +205,50 @@ class Endpoint:
             return names.LOOPBACK if self.remote[0].startswith("127.") else names.own_ip, self.local[1]
         return self.local
 
-    def write(self, data: bytes) -> None:
+    def write(self, data: memoryview, *, may_overfill: bool) -> int:
+        """Takes what fits into the send buffer, and returns its length.
+
+        A caller that will wait anyway may overfill it, so that its write stays one message. `room` is then negative.
+        """
         self.raise_error()
-        if self.is_shut or not self.is_connected or self.has_lost_twin():
+        if self._is_broken():
             raise error(errno.EPIPE)
         if self.twin:
-            self.twin.stream += data
+            part = data[: max(0, self._free())]
+            self.twin.stream += part
             self.twin.changes += 1
-            return
-        for start in range(0, len(data), WRITE_MAX):
-            channel.send("write", self.number, data[start : start + WRITE_MAX].hex())
+            return len(part)
+        taken = 0
+        while taken < len(data) and self.room > 0:
+            part = data[taken : taken + WRITE_MAX]
+            if len(part) >= self.room and not self._ask_for_room():
+                break
+            part = part if may_overfill else part[: self.room]
+            channel.send("write", self.number, part.hex())
+            taken += len(part)
+            self.room -= len(part)
+            if self.room <= 0:
+                self._ask_for_room()
+        return taken
+
+    def _ask_for_room(self) -> bool:
+        """If there is none, the event `writable` follows."""
+        self.room = int(channel.ask("room", self.number)) or min(self.room, 0)
+        return self.room > 0
+
+    def claim(self, count: int) -> None:
+        """Makes room in the receive buffer for a call that takes the next bytes, even if it still waits for them."""
+        if has_buffers and count > self.claimed:
+            if self.twin:
+                self.twin.changes += self.twin._free() <= 0
+            elif self.number:
+                channel.send("consumed", self.number, count - self.claimed)
+            self.claimed = count
+
+    def consume(self, count: int) -> None:
+        self.claim(count)
+        self.claimed = max(0, self.claimed - count)
+        del self.stream[:count]
 
     def shut_writing(self) -> None:
         if self.twin:
@@ -211,6 +291,8 @@ class Endpoint:
         accepted = _bound[int(number)] = Endpoint(self.family, SOCK_STREAM)
         accepted.number = int(number)
         accepted.local, accepted.remote = (local_ip, self.local[1]), (remote_ip, int(remote_port))
+        if has_buffers:
+            accepted.options = {key: self.options[key] for key in BUFFER_OPTIONS if key in self.options}
         accepted.on_connected()
         self.backlog.append(accepted)
 
@@ -227,6 +309,9 @@ class Endpoint:
         if self.remote:
             return self.remote[1] == port and (self.remote[0] in (ip, names.own_ip) or ip == names.LOOPBACK)
         return not names.is_multicast(to_ip) or any(to_ip in each.groups for each in descriptors.values())
+
+    def on_writable(self, room: str) -> None:
+        self.room = int(room)
 
     def on_eof(self) -> None:
         self.has_eof = self.has_fin = True
@@ -246,6 +331,7 @@ EVENTS: dict[str, Callable[..., None]] = {
     "accepted": Endpoint.on_accepted,
     "connected": Endpoint.on_connected,
     "received": Endpoint.on_received,
+    "writable": Endpoint.on_writable,
     "eof": Endpoint.on_eof,
     "unreachable": Endpoint.on_unreachable,
     "failed": Endpoint.on_failed,

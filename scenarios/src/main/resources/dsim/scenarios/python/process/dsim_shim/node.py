@@ -81,6 +81,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], shared=setup["shared"])
     confinement.start((setup["disk"], setup["stacks"], loader.cache))
+    endpoints.has_buffers = setup["buffers"]
     clock.restarted_nanos = int(setup["restarted"])
     scheduler.start(int(setup["seed"]), processes.idle)
     identity.start(int(setup["seed"]))

@@ -30,8 +30,11 @@ class RawFile(io.RawIOBase):
         except BlockingIOError:
             return None
 
-    def write(self, data: Any) -> int:
-        return os.write(self.name, data)
+    def write(self, data: Any) -> int | None:
+        try:
+            return os.write(self.name, data)
+        except BlockingIOError:
+            return None
 
     def close(self) -> None:
         if not self.closed:

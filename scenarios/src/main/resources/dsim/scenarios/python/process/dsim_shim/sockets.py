@@ -145,17 +145,32 @@ class Socket:
             scheduler.wait(lambda: not endpoint.is_connecting, HANDSHAKE_SECONDS)
         return endpoint
 
-    def __blocking(self, is_ready: Callable[[], object], action: Callable[[], Any], flags: int = 0) -> Any:
-        """Waits, then acts. As on Linux, the socket stays open meanwhile, even if another thread closes it."""
+    def __timeout(self, flags: int) -> float | None:
+        if self._dsim_timeout is None and (flags & MSG_DONTWAIT or self._dsim_endpoint.is_nonblocking):
+            return 0
+        return self._dsim_timeout
+
+    def __blocking(
+        self,
+        is_ready: Callable[[], object],
+        action: Callable[[], Any],
+        flags: int = 0,
+        *,
+        option: int = _socket.SO_RCVTIMEO,
+        spent: float = 0,
+    ) -> Any:
+        """Waits, then acts. As on Linux, the socket stays open meanwhile, even if another thread closes it.
+
+        `option` has the kernel's time limit, and `spent` is how much of a limit the call has used already.
+        """
         endpoint = self.__open()
-        timeout = self._dsim_timeout
-        if timeout is None and (flags & MSG_DONTWAIT or endpoint.is_nonblocking):
-            timeout = 0
+        timeout = self.__timeout(flags)
+        limit = self.__kernel_timeout(option) if timeout is None else timeout
         scheduler.current.multiplexes |= timeout == 0
         endpoint.references += 1
         endpoints.in_use.append(endpoint)
         try:
-            has_waited = scheduler.wait(is_ready, self.__kernel_timeout() if timeout is None else timeout)
+            has_waited = scheduler.wait(is_ready, limit and max(0, limit - spent))
             if timeout:  # Python polls, and then uses the descriptor again
                 self.__open()
             if not has_waited:
@@ -165,8 +180,8 @@ class Socket:
             endpoints.in_use.remove(endpoint)
             endpoint.release()
 
-    def __kernel_timeout(self) -> float | None:
-        value = self._dsim_endpoint.options.get((SOL_SOCKET, _socket.SO_RCVTIMEO))
+    def __kernel_timeout(self, option: int) -> float | None:
+        value = self._dsim_endpoint.options.get((SOL_SOCKET, option))
         if not isinstance(value, bytes):
             return None
         return int.from_bytes(value[:8], sys.byteorder) + int.from_bytes(value[8:], sys.byteorder) / 1e6 or None
@@ -275,26 +290,50 @@ class Socket:
 
     # Sending
 
-    def __send(self, data: bytes, flags: int, address: object) -> int:
+    def __send(self, data: bytes, flags: int, address: object, *, sends_all: bool = False) -> int:
         scheduler.charge(SEND_WORK)
         endpoint = self.__after_handshake()
+        sent = len(data)
         if endpoint.kind == SOCK_STREAM:
-            self.__send_stream(data, flags)
+            sent = self.__send_stream(data, flags, sends_all=sends_all)
         else:
             self.__send_datagram(data, endpoint.remote if address is None else self.__destination(address, "sendto"))
         scheduler.after_system_call()
-        return len(data)
+        return sent
 
-    def __send_stream(self, data: bytes, flags: int) -> None:
+    def __send_stream(self, data: bytes, flags: int, *, sends_all: bool) -> int:
         if flags & _socket.MSG_OOB:
             reports.unsupported("send with MSG_OOB")
-        endpoint = self._dsim_endpoint
         try:
-            self.__blocking(lambda: not endpoint.is_connecting, lambda: endpoint.write(data), flags)
+            return self.__fill_buffer(memoryview(data), flags, sends_all=sends_all)
         except BrokenPipeError:
             if not flags & _NO_SIGNAL and signal.getsignal(signal.SIGPIPE) != signal.SIG_IGN:
                 signal.raise_signal(signal.SIGPIPE)
             raise
+
+    def __fill_buffer(self, data: memoryview, flags: int, *, sends_all: bool) -> int:
+        """A blocking call and `sendall` go on until the send buffer has taken everything. Others take what fits."""
+        endpoint, began, sent = self._dsim_endpoint, scheduler.now, 0
+        blocks = self.__timeout(flags) is None
+        is_patient = blocks and self.__kernel_timeout(_socket.SO_SNDTIMEO) is None
+
+        def is_ready() -> bool:
+            return endpoint.may_send() if data else not endpoint.is_connecting
+
+        def write() -> int:
+            return endpoint.write(data[sent:], may_overfill=is_patient)
+
+        while True:
+            spent = (scheduler.now - began) / 1e9 if self._dsim_timeout or not sends_all else 0
+            try:
+                sent += self.__blocking(is_ready, write, flags, option=_socket.SO_SNDTIMEO, spent=spent)
+            except BlockingIOError:
+                if sends_all or not sent:
+                    raise
+                return sent
+            is_done = sent == len(data) and not (is_patient and endpoint.room < 0 and data)
+            if is_done or (sent and not (blocks or sends_all)):
+                return sent
 
     def __send_datagram(self, data: bytes, remote: names.Address | None) -> None:
         endpoint = self._dsim_endpoint
@@ -315,7 +354,7 @@ class Socket:
         return self.__send(_bytes(data), flags, None)
 
     def sendall(self, data: object, flags: int = 0) -> None:
-        self.__send(_bytes(data), flags, None)
+        self.__send(_bytes(data), flags, None, sends_all=True)
 
     def sendto(self, data: object, *flags_and_address: Any) -> int:
         if len(flags_and_address) not in (1, 2):
@@ -343,6 +382,8 @@ class Socket:
         if endpoint.is_listening:
             raise error(errno.ENOTCONN)
         needed = size if flags & MSG_WAITALL and self._dsim_timeout is None else 0
+        if endpoint.kind == SOCK_STREAM and not flags & MSG_PEEK and self.__timeout(flags) is None:
+            endpoint.claim(min(needed, 1 << 30))
 
         def is_ready() -> bool:
             return endpoint.is_readable() and (endpoint.has_eof or not 0 < len(endpoint.stream) < needed)
@@ -398,7 +439,9 @@ class Socket:
 
     def setsockopt(self, level: int, option: int, value: object) -> None:
         self.__open().options[level, option] = int(value) if isinstance(value, int) else _bytes(value)
-        if (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
+        if (level, option) in endpoints.BUFFER_OPTIONS:
+            self._dsim_endpoint.report_buffers()
+        elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
             self._dsim_endpoint.groups.add(_socket.inet_ntoa(_bytes(value)[:4]))
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_DROP_MEMBERSHIP):
             self._dsim_endpoint.groups.discard(_socket.inet_ntoa(_bytes(value)[:4]))
@@ -416,6 +459,8 @@ class Socket:
             (SOL_SOCKET, getattr(_socket, "SO_DOMAIN", None)): endpoint.family,
         }
         value = endpoint.options.get((level, option), defaults.get((level, option), 0))
+        if endpoints.has_buffers and (level, option) in endpoints.BUFFER_OPTIONS:
+            value = endpoint.buffer_size(option)
         return value.to_bytes(size, sys.byteorder) if size and isinstance(value, int) else value
 
     def settimeout(self, seconds: float | None) -> None:
@@ -451,7 +496,7 @@ def _read_stream(endpoint: Endpoint, size: int, flags: int) -> tuple[bytes, obje
             raise error(errno.ENOTCONN)
         _slow_down(endpoint)
     elif not flags & MSG_PEEK:
-        del endpoint.stream[:size]
+        endpoint.consume(len(data))
     return data, None
 
 

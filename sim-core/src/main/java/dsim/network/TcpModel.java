@@ -1,0 +1,11 @@
+package dsim.network;
+
+/** How connections use the network. Details: {@code docs/network.md}. */
+public enum TcpModel {
+
+    /** Segments, congestion control and buffers, as in Linux with Reno. */
+    RENO,
+
+    /** Each message is one packet of any size, and is sent at once. Releases up to 0.3.0 have only this model. */
+    SIMPLE
+}

@@ -1,0 +1,55 @@
+package dsim.sim.tcp;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The bytes that travel in one packet: a part of a write, or several small writes. */
+final class Segment {
+
+    /** What is left of Ethernet's 1,500 bytes after the headers and options that Linux sends. */
+    static final int BYTES_MAX = 1448;
+
+    static final int HEADER_BYTES = 40;
+    static final long NEVER = Long.MAX_VALUE;
+
+    final long id;
+    final int bytes;
+
+    /** The number of bytes in the flow up to the end of this segment. */
+    final long end;
+
+    /** The last write of which it carries something. */
+    final Write last;
+
+    /** The faults of the message that it begins with. */
+    final Optional<Consumer<Runnable>> faults;
+
+    int transmissions;
+
+    /** Of its latest transmission: how many the flow has made before, and its times. */
+    long number;
+
+    long leavesAt;
+    long arrivesAt;
+    long acknowledgedAt;
+
+    /** Whether it has left, and will arrive. */
+    boolean isOnItsWay;
+
+    Segment(long id, int bytes, long end, Write last, Optional<Consumer<Runnable>> faults) {
+        this.id = id;
+        this.bytes = bytes;
+        this.end = end;
+        this.last = last;
+        this.faults = faults;
+    }
+
+    boolean isLost() {
+        return arrivesAt == NEVER;
+    }
+
+    /** The number of writes in the flow that are complete with this segment. */
+    long completeWrites() {
+        return end == last.end() ? last.number + 1 : last.number;
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * How TCP carries bytes over the network model. Actors and programs share it. Start at {@link dsim.sim.tcp.Flow}.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.sim.tcp;
+
+import org.jspecify.annotations.NullMarked;
