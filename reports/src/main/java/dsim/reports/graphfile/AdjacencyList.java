@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +22,7 @@ final class AdjacencyList {
     private static final CharMatcher PUNCTUATION = CharMatcher.anyOf(":;[]\"'");
     private static final String ANY = " \t,;";
     private static final Pattern SPACED = Pattern.compile("(?!.*(: | :|->|[{}\\[\\]\t]|# )).*\\p{L}.*");
+    private static final Pattern BEFORE_ATTRIBUTES = Pattern.compile("(?m)^[^#{\\n]*?([\t;,])\\{");
     private static final int SAMPLE_LINES = 200;
     private static final int LISTS_MIN = 10;
 
@@ -62,8 +64,9 @@ final class AdjacencyList {
      * @throws TableException if it may be either
      */
     private static String separators(String text) {
-        if (Lines.head(text).contains("\t{")) {
-            return "\t";
+        Matcher attributes = BEFORE_ATTRIBUTES.matcher(Lines.head(text));
+        if (attributes.find()) {
+            return attributes.group(1);
         }
         for (String separator : List.of("\t", ";", ",")) {
             if (text.contains(separator) && text.contains(" ") && isBetweenNames(separator, text)) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 final class Metis {
 
+    private static final String FLAGGED = "[1-9][0-9]* [1-9][0-9]* 0[01][01]( [0-9]+)?";
     private static final int SAMPLE_LINES = 20_000;
     private static final int MUTUAL_MIN = 5;
 
@@ -32,10 +33,13 @@ final class Metis {
     }
 
     /**
-     * Whether a text begins as such a graph, although it may be cut or damaged. Nearly every neighbour that is an earlier node has
-     * listed the later node too, which other numbers hardly do.
+     * Whether a text begins as such a graph, although it may be cut or damaged. Either its flags have a leading zero, or nearly
+     * every neighbour that is an earlier node has listed the later node too, which other numbers hardly do.
      */
     static boolean resembles(String text) {
+        if (lines(text).limit(1).anyMatch(row -> String.join(" ", row.cells()).matches(FLAGGED))) {
+            return true;
+        }
         Set<List<Long>> upwards = new HashSet<>();
         int downwards = 0;
         int mutual = 0;

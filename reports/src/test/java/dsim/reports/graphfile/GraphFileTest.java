@@ -130,6 +130,7 @@ class GraphFileTest {
                 "g.adjlist | Ada Stone\tBen\tCy\tDi~Ben~Cy~Di",
                 "g.adjlist | Ada Stone,Ben Hill,Cy,Di~Ben Hill,Ada Stone",
                 "g.adjlist | Ada Stone\t3~Ben Hill\t{}~Cy\t{'weight': 2}~Di\t{}~Cy\t0",
+                "g.adjlist | Ada Stone,3~Ben Hill,{'a': 1, 'b': 2}~Cy,{}~Di,{}",
                 "g.adjlist | a\tb c d~b\ta",
                 "g.adjlist | a: b, c, d~b:~c~d",
                 "g.adjlist | a b,c,d~b a",
@@ -145,7 +146,8 @@ class GraphFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "g.graph | 500 499 001~2 1 3 2 | called a graph",
+                "g.graph | 500 499 1~2 1 3 2 | called a graph",
+                "g.txt | 500 499 001~2 1 3 2 | the file ends after 1 of 500 nodes",
                 "g.net.gz | 3~1~2 | called a graph",
                 "road-graph.txt | 500 499~2 3 7~1 | called a graph",
                 "g.adjlist | Ada Stone\tBen Hill\tCy Moor | line 1: a space may separate",
