@@ -107,6 +107,11 @@ public final class Recorder implements StepSink, Closeable {
         return hasFailed;
     }
 
+    /** Whether not even the header could be written. Such a file is removed. */
+    public boolean isLost() {
+        return hasFailed && bytes == 0;
+    }
+
     /** The result, as a sentence without a full stop. */
     public String says() {
         return file.getFileName() + ", " + Numbers.counted(steps, "step")
@@ -116,8 +121,8 @@ public final class Recorder implements StepSink, Closeable {
     @Override
     public void close() throws IOException {
         out.close();
-        if (hasFailed && bytes == 0) {
-            Files.deleteIfExists(file); // without its header it is no recording, and would block the next try
+        if (isLost()) {
+            Files.deleteIfExists(file); // it would block the next try
         }
     }
 }

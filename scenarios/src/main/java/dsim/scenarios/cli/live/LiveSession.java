@@ -273,7 +273,8 @@ final class LiveSession {
     }
 
     private Document with(Optional<Recorder> recorder, Document report) {
-        return recorder.map(file -> report.with(Facts.of("", "", Facts.fact("record", file.says())))
+        return recorder.filter(file -> !file.isLost())
+                .map(file -> report.with(Facts.of("", "", Facts.fact("record", file.says())))
                         .withNext(Iterables.concat(
                                 report.next(), List.of(console.call().with("replay", options.recordName())))))
                 .orElse(report);
