@@ -54,7 +54,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
      */
     static Optional<PriceColumns> lastAsBidAndAsk(TextTable table) {
         List<TableRow> rows = table.sample();
-        int ask = TableRow.usualSize(rows) - 1;
+        int ask = rows.stream().mapToInt(TableRow::width).max().orElse(0) - 1;
         List<Integer> both = List.of(ask - 1, ask);
         if (!table.columnsOf(cell -> Cells.isNumber(cell) && !Cells.isDigits(cell))
                 .containsAll(both)) {

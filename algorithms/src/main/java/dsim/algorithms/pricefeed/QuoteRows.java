@@ -105,8 +105,8 @@ final class QuoteRows {
         }
         int base = currencies.get(0);
         return PriceColumns.lastAsBidAndAsk(table).flatMap(price -> {
-            List<Integer> others = table.columns(
-                    column -> !currencies.contains(column) && !price.used().contains(column));
+            List<Integer> others =
+                    table.columns(column -> column < price.prices().get(0) && !currencies.contains(column));
             List<Integer> dates = QuoteCells.dateColumns(table);
             int time = others.isEmpty() ? -1 : others.get(0);
             TableRow first = table.sample().get(0);

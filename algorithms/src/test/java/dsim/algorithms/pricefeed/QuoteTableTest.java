@@ -41,7 +41,7 @@ class QuoteTableTest {
                 "EUR/USD,20310304 00:00:00.5,1.2,1.25 | 1930348800.5,EUR,USD,1.2~1930348800.5,USD,EUR,0.8",
                 "2031-03-04,00:01,EURUSD,1.2,1.25 | 1930348860,EUR,USD,1.2~1930348860,USD,EUR,0.8",
                 "1930348800250,EUR,USD,1.2,1.25 | 1930348800.25,EUR,USD,1.2~1930348800.25,USD,EUR,0.8",
-                "EURUSD;1,2;1,25 | EUR,USD,1.2~USD,EUR,0.8",
+                "EURUSD;1,2;1,25; | EUR,USD,1.2~USD,EUR,0.8",
                 "pair,bid,ask,spread~EURUSD,1.2,1.25,0.05 | EUR,USD,1.2~USD,EUR,0.8",
                 "from,to,rate,fee,feed~EUR,USD,1.1,0.00,7 | EUR,USD,1.1",
                 "base,quote,units,rate~JPY,SEK,100,7.5 | JPY,SEK,0.075",

@@ -86,7 +86,7 @@ public final class ScenarioReader {
         return read(file, ResourceLoader.only(file, yaml.getBytes(StandardCharsets.UTF_8)), Overrides.none());
     }
 
-    private static String nameOf(String file) {
+    static String nameOf(String file) {
         return file.replaceFirst("^.*[/\\\\]", "").replaceFirst("(?i)\\.ya?ml$", "");
     }
 

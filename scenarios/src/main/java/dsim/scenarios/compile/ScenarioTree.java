@@ -85,7 +85,12 @@ final class ScenarioTree {
         ImmutableList<String> chain =
                 ImmutableList.<String>builder().addAll(users).add(file).build();
         Optional<Tree.Mapping> whole = of(beside(file, base.text()), chain, base.place());
-        whole.ifPresent(scenario -> scenario.putAll(mapping));
+        whole.ifPresent(scenario -> {
+            if (!scenario.text("scenario").equals(Optional.of(ScenarioReader.nameOf(file)))) {
+                scenario.remove("scenario"); // a variant is not named after its base
+            }
+            scenario.putAll(mapping);
+        });
         return whole;
     }
 

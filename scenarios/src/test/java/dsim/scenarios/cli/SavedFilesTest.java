@@ -260,4 +260,15 @@ class SavedFilesTest {
 
         dsim("measure powerlaw values.txt --bootstrap 0").assertSays(2, "does not converge");
     }
+
+    @Test
+    void doesNotNameAVariantAfterTheFileThatItUses() throws IOException {
+        write("task.yaml", "scenario: task\n" + TASK);
+        write("variant.yaml", "use: task.yaml\nseed: 2\n");
+
+        Shell.Said said = dsim("run variant.yaml");
+
+        said.assertSays(0, "variant, seed 2");
+        assertEquals("", said.err());
+    }
 }
