@@ -120,8 +120,7 @@ final class EdgeList {
         CountsLine counts = new CountsLine(first);
         boolean mayBeCounts = !table.hasHeader() && targetPrefix.isEmpty() && counts.isPossible();
         if (!isNamed && !mayBeRagged && Sif.mayBeRelation(table.sample(), target)) {
-            TableRow row = Iterables.getLast(
-                    table.sample().subList(0, Math.min(2, table.sample().size())));
+            TableRow row = table.sample().get(1); // the first may be a header
             throw new TableException(
                     row.line(),
                     Cells.shown(row.cell(target))

@@ -49,8 +49,9 @@ record NewDirectory(Console console, Path name) {
         Path draft =
                 path().resolveSibling(".dsim-new-" + ProcessHandle.current().pid());
         String failure = "'" + name + "' cannot be " + verb + ": ";
-        if (!Files.isDirectory(draft.getParent())) {
-            throw new UsageException(failure + "no such directory '" + draft.getParent() + "'");
+        Path parent = draft.getParent();
+        if (parent == null || !Files.isDirectory(parent)) {
+            throw new UsageException(failure + "no such directory '" + parent + "'");
         }
         try {
             delete(draft); // of a killed process with this id
