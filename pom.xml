@@ -56,6 +56,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.3.1</jackson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <re2j.version>1.8</re2j.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
     <asm.version>9.11.1</asm.version>
@@ -163,6 +164,11 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

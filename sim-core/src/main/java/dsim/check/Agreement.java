@@ -1,6 +1,5 @@
 package dsim.check;
 
-import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,17 +11,18 @@ final class Agreement extends SafetyCondition {
     private final Map<String, Decision> firstByKey = new HashMap<>();
 
     Agreement() {
-        super("decision");
+        super("decision", "no two nodes decided for the same key");
     }
 
     @Override
-    void judge(TraceEvent event) {
-        if (event.subject() instanceof Property.Decided decided) {
+    void judge(Evidence now) {
+        if (now.event() instanceof Property.Decided decided) {
             count();
-            Evidence now = new Evidence(event, decided);
             Decision first = firstByKey.computeIfAbsent(decided.key(), key -> new Decision(decided.value(), now));
             if (!first.value.equals(decided.value())) {
                 contradict(first.evidence, now, first.evidence + ", but " + now);
+            } else if (!first.evidence.process().equals(now.process())) {
+                compared();
             }
         }
     }

@@ -3,12 +3,40 @@ package dsim.check;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.Optional;
 
-/** An event of a {@link Property} with its node and time. */
-record Evidence(Address node, long atNanos, Property.Event event) {
+/** An event of a {@link Property} with its process and time. */
+record Evidence(Process process, long atNanos, Property.Event event) {
 
-    Evidence(TraceEvent at, Property.Event event) {
-        this(at.node(), at.timeNanos(), event);
+    /**
+     * A node, or a thread that stands for a process.
+     *
+     * @param thread empty for the node itself
+     */
+    record Process(Address node, String thread) {
+
+        @Override
+        public String toString() {
+            return thread.isEmpty() ? node.host() : thread + " on " + node.host();
+        }
+    }
+
+    /** The evidence in an event; empty if that is none of a property. */
+    static Optional<Evidence> in(TraceEvent at) {
+        if (at.subject() instanceof Property.DecidedBy by) {
+            return of(at, by.thread(), by.decision());
+        } else if (at.subject() instanceof Property.DeliveredBy by) {
+            return of(at, by.thread(), by.delivery());
+        }
+        return at.subject() instanceof Property.Event event ? of(at, "", event) : Optional.empty();
+    }
+
+    private static Optional<Evidence> of(TraceEvent at, String thread, Property.Event event) {
+        return Optional.of(new Evidence(new Process(at.node(), thread), at.timeNanos(), event));
+    }
+
+    Address node() {
+        return process.node();
     }
 
     /** Such as {@code decided x at 1.000 s ('the value is x')}. */
@@ -19,6 +47,6 @@ record Evidence(Address node, long atNanos, Property.Event event) {
 
     @Override
     public String toString() {
-        return node.host() + " " + action();
+        return process + " " + action();
     }
 }

@@ -24,11 +24,12 @@ final class ExactlyOnce implements Condition {
         final Map<String, Evidence> delivered = new HashMap<>();
         final Set<String> missing = new LinkedHashSet<>();
         Optional<String> repetition = Optional.empty();
-        boolean isPaused;
     }
 
     private final Set<Address> notStarted;
-    private final Map<Address, Member> members = new LinkedHashMap<>();
+    private final Set<Address> up = new HashSet<>();
+    private final Set<Address> paused = new HashSet<>();
+    private final Map<Evidence.Process, Member> members = new LinkedHashMap<>();
     private final Map<String, Evidence> first = new LinkedHashMap<>();
 
     ExactlyOnce(ImmutableSet<Address> members) {
@@ -37,24 +38,43 @@ final class ExactlyOnce implements Condition {
 
     @Override
     public void on(TraceEvent event) {
-        Member member = members.get(event.node());
-        if (event.subject() instanceof Property.Delivered delivered) {
-            onDelivery(new Evidence(event, delivered), delivered.message());
-        } else if (event.kind() == TraceEvent.Kind.START && notStarted.remove(event.node())) {
-            members.computeIfAbsent(event.node(), node -> new Member()).missing.addAll(first.keySet());
-        } else if (event.kind() == TraceEvent.Kind.CRASH) {
-            members.remove(event.node());
-        } else if (member != null
-                && (event.kind() == TraceEvent.Kind.PAUSE || event.kind() == TraceEvent.Kind.RESUME)) {
-            member.isPaused = event.kind() == TraceEvent.Kind.PAUSE;
+        Address node = event.node();
+        switch (event.kind()) {
+            case START -> {
+                if (notStarted.remove(node)) {
+                    up.add(node);
+                    join(new Evidence.Process(node, ""));
+                }
+            }
+            case CRASH -> {
+                up.remove(node);
+                members.keySet().removeIf(process -> process.node().equals(node));
+            }
+            case PAUSE -> paused.add(node);
+            case RESUME -> paused.remove(node);
+            default ->
+                Evidence.in(event).ifPresent(now -> {
+                    if (now.event() instanceof Property.Delivered delivered) {
+                        onDelivery(now, delivered.message());
+                    }
+                });
         }
     }
 
+    private void join(Evidence.Process process) {
+        members.computeIfAbsent(process, any -> new Member()).missing.addAll(first.keySet());
+    }
+
+    /** Threads are known from their first delivery on, and take the place of their node. */
     private void onDelivery(Evidence now, String message) {
+        if (up.contains(now.node()) && !members.containsKey(now.process())) {
+            members.remove(new Evidence.Process(now.node(), ""));
+            join(now.process());
+        }
         if (first.putIfAbsent(message, now) == null) {
             members.values().forEach(each -> each.missing.add(message));
         }
-        Member member = members.get(now.node());
+        Member member = members.get(now.process());
         if (member != null) {
             member.missing.remove(message);
             Evidence earlier = member.delivered.putIfAbsent(message, now);
@@ -65,15 +85,15 @@ final class ExactlyOnce implements Condition {
     }
 
     private Optional<Objection> objection() {
-        for (Map.Entry<Address, Member> entry : members.entrySet()) {
-            Address node = entry.getKey();
+        for (Map.Entry<Evidence.Process, Member> entry : members.entrySet()) {
+            Address node = entry.getKey().node();
             Member member = entry.getValue();
             if (member.repetition.isPresent()) {
                 return Optional.of(new Objection(node, node, member.repetition.get()));
-            } else if (!member.missing.isEmpty() && !member.isPaused) {
+            } else if (!member.missing.isEmpty() && !paused.contains(node)) {
                 Evidence other = Objects.requireNonNull(
                         first.get(member.missing.iterator().next()));
-                return Optional.of(new Objection(node, other.node(), other + ", but " + node.host() + " did not"));
+                return Optional.of(new Objection(node, other.node(), other + ", but " + entry.getKey() + " did not"));
             }
         }
         return Optional.empty();
@@ -100,8 +120,8 @@ final class ExactlyOnce implements Condition {
                 .map(Objection::text)
                 .orElseGet(() -> first.isEmpty()
                         ? "no delivered message was seen"
-                        : Numbers.counted(members.size(), "node") + " stayed up and delivered "
-                                + Numbers.counted(first.size(), "message") + " once");
+                        : Numbers.counted(members.size(), members.size() > up.size() ? "thread" : "node")
+                                + " stayed up and delivered " + Numbers.counted(first.size(), "message") + " once");
     }
 
     @Override

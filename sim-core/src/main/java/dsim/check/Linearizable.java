@@ -76,6 +76,11 @@ public final class Linearizable implements Expectation {
         return calls.isEmpty();
     }
 
+    /** Whether a read was answered. Without one, every history is linearizable. */
+    public boolean hasAnsweredRead() {
+        return calls.values().stream().anyMatch(call -> call.isRead() && call.isFinished());
+    }
+
     @Override
     public Verdict verdict(long endNanos) {
         if (isEmpty()) {
@@ -106,7 +111,11 @@ public final class Linearizable implements Expectation {
                                 .collect(ImmutableList.toImmutableList()));
             }
         }
-        return verdict(true, endNanos, TraceEvent.noNode(), Numbers.counted(calls.size(), "operation"));
+        return verdict(
+                true,
+                endNanos,
+                TraceEvent.noNode(),
+                Numbers.counted(calls.size(), "operation") + (hasAnsweredRead() ? "" : ", but no read was answered"));
     }
 
     private Verdict verdict(boolean holds, long atNanos, Address node, String explanation) {

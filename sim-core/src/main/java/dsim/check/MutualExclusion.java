@@ -16,26 +16,35 @@ final class MutualExclusion extends SafetyCondition {
     }
 
     private final Map<String, Hold> byLock = new HashMap<>();
+    private final Map<String, Hold> firstByLock = new HashMap<>();
 
     MutualExclusion() {
-        super("acquisition");
+        super("acquisition", "no lock passed from one holder to another");
     }
 
     @Override
-    void judge(TraceEvent event) {
-        if (event.subject() instanceof Property.Acquired acquired) {
+    void judge(Evidence now) {
+        if (now.event() instanceof Property.Acquired acquired) {
             count();
-            Evidence now = new Evidence(event, acquired);
             Hold hold = byLock.computeIfAbsent(acquired.lock(), lock -> new Hold(acquired.holder(), now));
-            if (!hold.isOf(event.node(), acquired.holder())) {
+            if (!hold.isOf(now.node(), acquired.holder())) {
                 contradict(hold.evidence, now, hold.evidence + " and still held it when " + now);
+            } else if (!firstByLock
+                    .computeIfAbsent(acquired.lock(), lock -> hold)
+                    .isOf(now.node(), acquired.holder())) {
+                compared();
             }
-        } else if (event.subject() instanceof Property.Released released) {
+        } else if (now.event() instanceof Property.Released released) {
             Hold hold = byLock.get(released.lock());
-            if (hold != null && hold.isOf(event.node(), released.holder())) {
+            if (hold != null && hold.isOf(now.node(), released.holder())) {
                 byLock.remove(released.lock());
             }
-        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+        }
+    }
+
+    @Override
+    void onChange(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.CRASH) {
             byLock.values().removeIf(hold -> hold.evidence.node().equals(event.node()));
         }
     }

@@ -8,7 +8,8 @@ import java.util.Collection;
 /**
  * Standard properties of distributed algorithms. Nodes emit {@linkplain Event events}, and the conditions judge them across nodes.
  * An algorithm offers one in its description: {@code .check("agreement", "no two decisions differ", run -> Property.agreement())}.
- * A condition that has seen none of its events is {@linkplain Condition#isVacuous vacuous}.
+ * A condition is {@linkplain Condition#isVacuous vacuous} until it has seen events that could have contradicted it, such as the
+ * decisions of two nodes for one key.
  */
 public final class Property {
 
@@ -52,6 +53,34 @@ public final class Property {
         @Override
         public String toString() {
             return "delivered " + message;
+        }
+    }
+
+    /** As {@link Decided}, where threads of one node stand for the processes of the algorithm. */
+    public record DecidedBy(String thread, Decided decision) implements Event {
+
+        @Override
+        public String line() {
+            return decision.line();
+        }
+
+        @Override
+        public String toString() {
+            return "thread " + thread + " " + decision;
+        }
+    }
+
+    /** As {@link Delivered}, where threads of one node stand for the processes of the algorithm. */
+    public record DeliveredBy(String thread, Delivered delivery) implements Event {
+
+        @Override
+        public String line() {
+            return delivery.line();
+        }
+
+        @Override
+        public String toString() {
+            return "thread " + thread + " " + delivery;
         }
     }
 

@@ -11,17 +11,33 @@ import java.util.Optional;
 abstract class SafetyCondition implements Condition {
 
     private final String noun;
+    private final String lack;
     private long seen;
+    private boolean hasCompared;
     private Optional<String> contradiction = Optional.empty();
     private ImmutableList<Address> nodes = ImmutableList.of();
 
-    /** The noun names what {@link #count} counts. */
-    SafetyCondition(String noun) {
+    /**
+     * Creates a condition.
+     *
+     * @param noun names what {@link #count} counts
+     * @param lack why nothing was {@linkplain #compared compared}, as a clause
+     */
+    SafetyCondition(String noun, String lack) {
         this.noun = noun;
+        this.lack = lack;
     }
 
-    /** Receives the events up to the first contradiction. */
-    abstract void judge(TraceEvent event);
+    /** Receives the events of properties up to the first contradiction. */
+    abstract void judge(Evidence now);
+
+    /** Receives the other changes of state. */
+    void onChange(TraceEvent event) {}
+
+    /** Notes that two processes could have contradicted each other. */
+    final void compared() {
+        hasCompared = true;
+    }
 
     final void count() {
         seen++;
@@ -35,7 +51,7 @@ abstract class SafetyCondition implements Condition {
     @Override
     public final void on(TraceEvent event) {
         if (holds()) {
-            judge(event);
+            Evidence.in(event).ifPresentOrElse(this::judge, () -> onChange(event));
         }
     }
 
@@ -51,13 +67,14 @@ abstract class SafetyCondition implements Condition {
 
     @Override
     public final boolean isVacuous() {
-        return seen == 0;
+        return holds() && !hasCompared;
     }
 
     @Override
     public final String explanation() {
-        return contradiction.orElseGet(
-                () -> seen == 0 ? "no " + noun + " was seen" : Numbers.counted(seen, noun) + " without a conflict");
+        return contradiction.orElseGet(() -> seen == 0
+                ? "no " + noun + " was seen"
+                : Numbers.counted(seen, noun) + (hasCompared ? " without a conflict" : ", but " + lack));
     }
 
     @Override

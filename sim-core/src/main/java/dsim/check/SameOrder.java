@@ -1,6 +1,5 @@
 package dsim.check;
 
-import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +15,7 @@ final class SameOrder extends SafetyCondition {
 
     private record Delivery(int position, Evidence evidence) {}
 
-    /** The first deliveries of one incarnation of a node, and the latest message that it shares with each other one. */
+    /** The first deliveries of one incarnation of a process, and the latest message that it shares with each other one. */
     private static final class Sequence {
         final Map<String, Delivery> deliveries = new HashMap<>();
         final Map<Integer, String> latestShared = new HashMap<>();
@@ -31,22 +30,27 @@ final class SameOrder extends SafetyCondition {
         }
     }
 
-    private final Map<Address, Sequence> current = new HashMap<>();
+    private final Map<Evidence.Process, Sequence> current = new HashMap<>();
     private final Map<String, List<Sequence>> byMessage = new HashMap<>();
     private int sequences;
 
     SameOrder() {
-        super("delivered message");
+        super("delivered message", "no two nodes delivered the same two messages");
     }
 
     @Override
-    void judge(TraceEvent event) {
+    void onChange(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.START) {
-            current.remove(event.node());
-        } else if (event.subject() instanceof Property.Delivered delivered) {
+            current.keySet().removeIf(process -> process.node().equals(event.node()));
+        }
+    }
+
+    @Override
+    void judge(Evidence now) {
+        if (now.event() instanceof Property.Delivered delivered) {
             count();
-            Sequence own = current.computeIfAbsent(event.node(), node -> new Sequence(sequences++));
-            Delivery delivery = new Delivery(own.deliveries.size(), new Evidence(event, delivered));
+            Sequence own = current.computeIfAbsent(now.process(), any -> new Sequence(sequences++));
+            Delivery delivery = new Delivery(own.deliveries.size(), now);
             if (own.deliveries.putIfAbsent(delivered.message(), delivery) == null) {
                 List<Sequence> others = byMessage.computeIfAbsent(delivered.message(), any -> new ArrayList<>());
                 others.forEach(other -> compare(own, other, delivered.message()));
@@ -60,9 +64,11 @@ final class SameOrder extends SafetyCondition {
         other.latestShared.put(own.number, message);
         Evidence mine = own.of(message).evidence;
         Evidence theirs = other.of(message).evidence;
-        if (before != null
-                && other.of(before).position > other.of(message).position
-                && !mine.node().equals(theirs.node())) {
+        if (before == null || mine.process().equals(theirs.process())) {
+            return;
+        }
+        compared();
+        if (other.of(before).position > other.of(message).position) {
             contradict(
                     theirs,
                     mine,

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 /** A value of a fact or of a table cell. Printers for people round it; JSON and CSV keep all digits. */
 public sealed interface Value
         permits Value.Text,
+                Value.Link,
                 Value.Whole,
                 Value.Quantity,
                 Value.Estimate,
@@ -25,6 +26,13 @@ public sealed interface Value
 
     /** Words. Control characters may be in it: printers escape them. */
     record Text(String text) implements Value {}
+
+    /**
+     * Words that a web page links to a file in its own directory. Other formats have only the words.
+     *
+     * @param file the name of the file, without a directory
+     */
+    record Link(String text, String file) implements Value {}
 
     /**
      * A number.

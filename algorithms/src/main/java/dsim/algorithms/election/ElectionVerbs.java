@@ -16,7 +16,7 @@ final class ElectionVerbs {
 
     /** The kind of the message that an event sends; empty if it is no part of an election. */
     Optional<String> kindOf(TraceEvent send, Payload message) {
-        return switch (Ascii.toUpperCase(message.type())) {
+        return switch (Ascii.toUpperCase(message.type()).replaceFirst("^(GET|PUT)_", "")) {
             case "ELECTION", "ELECT" -> Optional.of(ElectionCost.ELECTION);
             case "COORDINATOR", "COORDINATE", "I_AM_LEADER", "LEADER", "VICTORY", "ELECTED", "ANNOUNCE" ->
                 Optional.of(ElectionCost.COORDINATOR);

@@ -19,6 +19,8 @@ import dsim.document.Table;
 import dsim.document.Timeline;
 import dsim.document.Value;
 import dsim.reports.chart.Drawing;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -48,6 +50,7 @@ public final class HtmlPrinter {
         .good { color: var(--good); } .bad { color: var(--bad); } .open { color: var(--open); }
         td.good, td.bad, td.open { font-weight: 600; white-space: nowrap; }
         dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px 16px; margin: 16px 0; }
+        a { color: inherit; }
         dt { color: var(--faint); } dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
         figure { margin: 20px 0; }
         figcaption { color: var(--faint); font-size: 14px; margin-top: 6px; max-width: 760px; }
@@ -269,7 +272,21 @@ public final class HtmlPrinter {
 
     private static String code(Value value, String shown) {
         String words = LONG_DIGITS.matcher(escaped(shown)).replaceAll("$0<wbr>");
+        if (value instanceof Value.Link link) {
+            return "<a href=\"" + encoded(link.file()) + "\">" + words + "</a>";
+        }
         return value instanceof Command ? "<code>" + words + "</code>" : words;
+    }
+
+    /** The name of a file as a relative URL. */
+    private static String encoded(String file) {
+        StringBuilder url = new StringBuilder();
+        for (byte each : file.getBytes(StandardCharsets.UTF_8)) {
+            boolean isPlain = each > 0 && (Character.isLetterOrDigit(each) || "-._".indexOf(each) >= 0);
+            url.append(
+                    isPlain ? String.valueOf((char) each) : "%" + HexFormat.of().toHexDigits(each));
+        }
+        return url.toString();
     }
 
     private void figure(String svg, String caption) {

@@ -170,6 +170,8 @@ public final class JsonPrinter {
     private static Object json(Value value) {
         if (value instanceof Value.Text text) {
             return text.text();
+        } else if (value instanceof Value.Link link) {
+            return link.text();
         } else if (value instanceof Value.Whole whole) {
             return whole.value();
         } else if (value instanceof Value.Quantity number) {

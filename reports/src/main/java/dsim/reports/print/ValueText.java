@@ -31,6 +31,8 @@ final class ValueText {
     static String shown(Value value) {
         if (value instanceof Value.Text text) {
             return PlainText.escaped(text.text());
+        } else if (value instanceof Value.Link link) {
+            return PlainText.escaped(link.text());
         } else if (value instanceof Value.Whole whole) {
             return whole.value().toString();
         } else if (value instanceof Value.Quantity number) {

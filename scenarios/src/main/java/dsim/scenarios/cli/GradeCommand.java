@@ -1,6 +1,9 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dsim.document.Document;
 import dsim.document.Numbers;
 import dsim.random.Seed;
@@ -10,31 +13,29 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ClassList;
 import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.JournalPlace;
-import dsim.scenarios.compile.ParseResult;
-import dsim.scenarios.compile.ProgramPaths;
-import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.grade.GradeReport;
 import dsim.scenarios.grade.Grading;
 import dsim.scenarios.grade.Mark;
-import dsim.scenarios.grade.StudentFiles;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.Variation;
 import dsim.scenarios.study.Journal;
 import dsim.scenarios.study.WorkerPool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -59,14 +60,14 @@ final class GradeCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(index = "0", paramLabel = "SCENARIO", description = "A scenario file with Python programs.")
+    @Parameters(index = "0", paramLabel = "SCENARIO", description = "A scenario file with programs.")
     private String file = "";
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "FOLDER",
-            description = "The programs of one student, for the groups without 'folder'.")
+            description = "The programs of one student, or one folder with the folders of all.")
     private List<Path> folders = new ArrayList<>();
 
     @Option(names = "--seeds", paramLabel = "A..B", description = "The seeds for each student (default: 1..20).")
@@ -74,6 +75,18 @@ final class GradeCommand implements Callable<Integer> {
 
     @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
     private List<String> set = new ArrayList<>();
+
+    @Option(names = "--reference", paramLabel = "FOLDER", description = "Your own solution, which has to pass first.")
+    private Optional<Path> reference = Optional.empty();
+
+    @Option(
+            names = "--class",
+            paramLabel = "FILE",
+            description = "A table that gives students other values: kim,PATH=VALUE.")
+    private Optional<String> classList = Optional.empty();
+
+    @Option(names = "--for", paramLabel = "TIME", description = "The real time that one run may take (default: 1min).")
+    private String runLimit = "1min";
 
     @Option(names = "--fresh", description = "Discards the runs of earlier calls.")
     private boolean fresh;
@@ -98,30 +111,64 @@ final class GradeCommand implements Callable<Integer> {
         ImmutableList<Seed> all = LongStream.range(0, range.seeds())
                 .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                 .collect(ImmutableList.toImmutableList());
-        List<Submission> submissions = submissions();
-        Scenario scenario = submissions.get(0).draft().compile().orElseThrow();
+        Grading.Plan plan = new Grading.Plan(all, search.varies(), Given.duration("--for", runLimit));
+        StudentFolders reader = new StudentFolders(
+                console,
+                file,
+                search.overrides(console, set),
+                classList.map(list -> ClassList.read(console, list)).orElse(ClassList.NONE));
+        List<Submission> students = reader.students(folders);
+        Optional<Submission> solution = reference.map(reader::reference);
+        Scenario scenario = students.get(0).draft().compile().orElseThrow();
         Programs.open(scenario).close(); // a missing interpreter is not the fault of a student
-        GradeReport report = new GradeReport(scenario.name(), all);
+        ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
         JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);
         try (Journal journal = place.journal();
                 Interruption interruption = new Interruption(console)) {
-            Grading grading = new Grading(all, journal, interruption);
-            List<Mark> marks = forEach(submissions, "students", interruption, grading::mark);
+            Grading grading = new Grading(plan, journal, console.clock(), interruption);
+            ImmutableSet<Variation> fair = solution.flatMap(teachers -> grading.markReference(teachers, wanted))
+                    .filter(mark -> !interruption.isWanted())
+                    .map(GradeCommand::variationsOf)
+                    .orElse(wanted);
+            List<Mark> marks = forEach(
+                    students,
+                    "students",
+                    interruption,
+                    student -> grading.mark(student, fair)
+                            .filter(mark ->
+                                    mark.obstacle().isEmpty() || !interruption.isWanted())); // Ctrl-C may kill programs
             if (grading.reused() > 0) {
                 console.report(Numbers.counted(grading.reused(), "run") + " reused from " + place.path());
             }
-            Document document = report.ofClass(marks, submissions.size());
+            GradeReport report =
+                    new GradeReport(scenario.name(), all, ImmutableList.copyOf(Sets.difference(wanted, fair)));
+            Document document = report.ofClass(marks, students.size(), ImmutableMap.of());
             files.print(console, document);
-            files.write(document);
-            files.page()
-                    .map(page -> new StudentPages(console, page, report, interruption))
-                    .ifPresent(pages -> forEach(marks, "pages", interruption, mark -> Optional.of(pages.of(mark)))
-                            .forEach(pages::write));
+            Map<String, String> links = new HashMap<>();
+            files.page().ifPresent(page -> {
+                StudentPages pages = new StudentPages(console, page, report, grading, interruption);
+                for (StudentPages.Page each :
+                        forEach(marks, "pages", interruption, mark -> Optional.of(pages.of(mark)))) {
+                    pages.write(each);
+                    links.put(each.student(), each.name());
+                }
+            });
+            files.write(report.ofClass(marks, students.size(), links));
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         } catch (UncheckedIOException e) {
             throw new UsageException(
                     place.path() + " cannot be written: " + IoErrors.of(Objects.requireNonNull(e.getCause())));
         }
+    }
+
+    /** The variations that the teacher's solution passes with. */
+    private static ImmutableSet<Variation> variationsOf(Mark reference) {
+        if (reference.result() != Mark.Result.PASSED) {
+            throw new UsageException("no student is marked, since the reference solution '"
+                    + reference.submission().folder() + "' does not pass: " + GradeReport.why(reference) + "; "
+                    + reference.finding().observed());
+        }
+        return reference.variations();
     }
 
     /** The results in the order of the tasks. */
@@ -140,39 +187,5 @@ final class GradeCommand implements Callable<Integer> {
                     });
         }
         return ImmutableList.copyOf(results.values());
-    }
-
-    /** A student has the name of the folder; where two have the same, all have its path. */
-    private List<Submission> submissions() {
-        if (!Files.isRegularFile(console.directory().resolve(file))) {
-            throw new UsageException(
-                    "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");
-        }
-        List<Path> distinct = folders.stream()
-                .map(Path::normalize)
-                .map(path -> path.toString().isEmpty() ? Path.of(".") : path)
-                .distinct()
-                .toList();
-        boolean haveOwnNames =
-                distinct.stream().map(Path::getFileName).distinct().count() == distinct.size();
-        ScenarioSource source = new ScenarioSource(console);
-        return distinct.stream()
-                .map(folder -> submission(
-                        String.valueOf(haveOwnNames ? folder.getFileName() : folder), folder.toString(), source))
-                .toList();
-    }
-
-    private Submission submission(String student, String folder, ScenarioSource source) {
-        if (!Files.exists(console.directory().resolve(folder))) {
-            throw new UsageException("no such folder: '" + folder + "'");
-        }
-        StudentFiles loader = new StudentFiles(console.directory(), folder);
-        ParseResult reading = source.valid(new ScenarioReader(console.algorithms())
-                .read(file, loader, search.overrides(console, set), tree -> ProgramPaths.withFolder(tree, folder)));
-        if (!reading.orThrow().hasPrograms()) {
-            throw new UsageException("'" + file
-                    + "' has no group with 'python'. To verify the records of students, use 'replay --against'");
-        }
-        return new Submission(student, folder, search.draft(reading), loader.lack());
     }
 }

@@ -82,7 +82,8 @@ final class HuntCommand implements Callable<Integer> {
                 reading.definition().orElseThrow(),
                 range.firstSeed(),
                 range.seeds(),
-                seeds.isEmpty() && time.isEmpty());
+                seeds.isEmpty() && time.isEmpty(),
+                search.varies() && reading.orThrow().hasPrograms());
         Optional<Duration> atMost = time.map(text -> Given.duration("--for", text));
         try (Interruption interruption = new Interruption(console)) {
             Hunt.Result result;
@@ -102,7 +103,7 @@ final class HuntCommand implements Callable<Integer> {
                     .filter(seed -> difference.isEmpty())
                     .map(seed -> failures.write(
                             console,
-                            Shrinker.explicit(draft, seed, "hunt"),
+                            Shrinker.explicit(draft, hunt.scenarioOf(seed), "hunt"),
                             "hunt-" + hunt.scenario().name() + "-" + seed,
                             interruption));
             Document document = new HuntReport(

@@ -22,7 +22,8 @@ final class SearchOptions {
 
     @Option(
             names = "--no-variations",
-            description = "Does not vary the thread switches, TCP writes and hash() of programs.")
+            description =
+                    "Does not vary the thread switches, TCP writes and hash() of programs, or aim faults at their messages.")
     private boolean noVariations;
 
     /** The overrides of the scenario, with the arguments of {@code --set}. */
@@ -37,6 +38,11 @@ final class SearchOptions {
             return spec.startsWith("{") ? spec : "{" + spec + "}";
         }
         return spec.equals("all") ? "{kinds: []}" : "{kinds: [" + spec + "]}";
+    }
+
+    /** Whether programs vary, and random faults aim at their messages. */
+    boolean varies() {
+        return !noVariations;
     }
 
     /** The scenario to search. */

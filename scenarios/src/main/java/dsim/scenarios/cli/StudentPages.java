@@ -13,9 +13,11 @@ import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.grade.GradeReport;
+import dsim.scenarios.grade.Grading;
 import dsim.scenarios.grade.Mark;
 import dsim.scenarios.hunt.FailureReport;
 import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.model.Scenario;
 import dsim.sim.socket.ProgramException;
 import java.io.File;
 import java.nio.file.Path;
@@ -31,15 +33,22 @@ final class StudentPages {
     /** How long the failure of one student is shrunk. Each smaller scenario may run into a timeout. */
     private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
 
-    /** The content of files, by their paths. */
-    record Page(ImmutableMap<Path, String> files) {}
+    /**
+     * The files of a student.
+     *
+     * @param name that of the page, without its directory
+     * @param files their content, by their paths
+     */
+    record Page(String student, String name, ImmutableMap<Path, String> files) {}
 
     private final Console console;
     private final Path ofClass;
     private final GradeReport report;
+    private final Grading grading;
     private final Interruption interruption;
 
-    StudentPages(Console console, Path ofClass, GradeReport report, Interruption interruption) {
+    StudentPages(Console console, Path ofClass, GradeReport report, Grading grading, Interruption interruption) {
+        this.grading = grading;
         this.console = console;
         this.ofClass = ofClass;
         this.report = report;
@@ -54,14 +63,21 @@ final class StudentPages {
         ImmutableMap.Builder<Path, String> files = ImmutableMap.builder();
         List<Section> sections = new ArrayList<>();
         Optional<ScenarioDraft> draft = Optional.empty();
-        if (!mark.hasPassed() && mark.submission().lack().isEmpty()) {
-            Optional<Shrinker.Failing> smallest = smallest(mark);
-            draft = Optional.of(smallest.map(Shrinker.Failing::draft)
-                    .orElseGet(() -> mark.submission()
-                            .draft()
-                            .with("scenario", "")
-                            .with("seed", telling(mark).toString())));
-            smallest.ifPresent(failing -> sections.addAll(sections(failing, scenario)));
+        if (!mark.finding().observed().isEmpty() && mark.submission().lack().isEmpty()) {
+            try {
+                ScenarioDraft varied = mark.submission().varied(mark.variations());
+                Seed seed = report.seeds().get(mark.finding().run());
+                draft = Optional.of(varied.with("scenario", "").with("seed", seed.toString()));
+                Scenario asRun = grading.aimed(varied.compile().orElseThrow().withSeed(seed));
+                draft = Optional.of(draft.get().withDrawnFaults(asRun));
+                if (mark.finding().kind() == Mark.Kind.FAILED_CHECK) {
+                    Shrinker.Failing smallest = smallest(Shrinker.explicit(varied, asRun, "grade"));
+                    sections.addAll(sections(smallest, scenario));
+                    draft = Optional.of(smallest.draft());
+                }
+            } catch (Shrinker.NotRepeatedException | ProgramException e) {
+                // the page has the scenario as far as it is known
+            }
         }
         draft.ifPresent(
                 failing -> files.put(scenario, failing.withPaths(this::fromPage).text()));
@@ -70,39 +86,14 @@ final class StudentPages {
         files.put(
                 ofClass.resolveSibling(name + ".html"),
                 HtmlPrinter.print(report.ofStudent(mark, sections).withNext(next)));
-        return new Page(files.buildOrThrow());
+        return new Page(mark.submission().student(), name + ".html", files.buildOrThrow());
     }
 
-    /** The seed that shows best why a student has failed. */
-    private Seed telling(Mark mark) {
-        return switch (mark.kind()) {
-            case NO_RESULT -> report.seeds().get(mark.runs().size());
-            case ENDLESS, DID_NOT_START -> report.seeds().get(mark.runs().size() - 1);
-            default ->
-                mark.failedRuns().stream()
-                        .findFirst()
-                        .orElse(mark.runs().get(0))
-                        .seed();
-        };
-    }
-
-    /** Empty unless a check has failed, and fails again. */
-    private Optional<Shrinker.Failing> smallest(Mark mark) {
-        if (mark.kind() != Mark.Kind.FAILED_CHECK) {
-            return Optional.empty();
-        }
+    private Shrinker.Failing smallest(Shrinker.Failing first) {
         long begun = console.clock().read();
         BooleanSupplier isOver =
                 () -> interruption.isWanted() || console.clock().read() - begun > SHRINKING_MAX.toNanos();
-        try {
-            return Optional.of(Shrinker.shrink(
-                    Shrinker.explicit(mark.submission().draft(), telling(mark), "grade"),
-                    interruption,
-                    isOver,
-                    size -> {}));
-        } catch (Shrinker.NotRepeatedException | ProgramException e) {
-            return Optional.empty();
-        }
+        return Shrinker.shrink(first, interruption, isOver, size -> {});
     }
 
     private static List<Section> sections(Shrinker.Failing failing, Path scenario) {

@@ -52,10 +52,15 @@ public final class ProgramFormat {
             ValueTypes.oneOf(ProgramSettings.Writes.class),
             "whole",
             "how the program's writes to TCP arrive");
+    private static final Parameter<ProgramSettings.Reads> READS = Parameter.of(
+            "reads",
+            ValueTypes.oneOf(ProgramSettings.Reads.class),
+            "any",
+            "whole: writes to this group are never split or merged");
     private static final Parameter<ProgramSettings.Disk> DISK = Parameter.of(
             "disk", ValueTypes.oneOf(ProgramSettings.Disk.class), "own", "whether nodes see each other's files");
-    private static final Parameter<ImmutableList<WatchRule>> WATCH =
-            Parameter.of("watch", ValueTypes.list(WatchFormat.RULE), "[]", "rules by which printed lines give facts");
+    private static final Parameter<ImmutableList<WatchRule>> WATCH = Parameter.of(
+            "watch", ValueTypes.list(WatchFormat.RULE), "[]", "rules by which lines and messages give facts");
     private static final Parameter<Duration> HANDOVER =
             Parameter.of("handover", ValueTypes.DURATION, "2s", "how long two programs may lead at once");
     private static final Parameter<ProgramSettings.Exceptions> EXCEPTIONS = Parameter.of(
@@ -67,9 +72,15 @@ public final class ProgramFormat {
     /** Follows {@code exceptions}, where the migration of earlier records looks for it. */
     private static final Parameter<ProgramSettings.Edition> EDITION = Parameter.of(
             "edition",
-            ValueTypes.oneOf(ImmutableMap.of("1", ProgramSettings.Edition.FIRST, "2", ProgramSettings.Edition.SECOND)),
-            "2",
-            "how lines and messages are read; 1: as in release 0.2.0");
+            ValueTypes.oneOf(ImmutableMap.of(
+                    "1",
+                    ProgramSettings.Edition.FIRST,
+                    "2",
+                    ProgramSettings.Edition.SECOND,
+                    "3",
+                    ProgramSettings.Edition.THIRD)),
+            "3",
+            "how programs run and are read; 1: as in release 0.2.0, 2: as in 0.3.0");
 
     private static final Parameter<ImmutableList<String>> LINES = Parameter.of(
             "at",
@@ -106,6 +117,7 @@ public final class ProgramFormat {
             CWD,
             INPUT,
             WRITES,
+            READS,
             DISK,
             WATCH,
             HANDOVER,
@@ -177,6 +189,7 @@ public final class ProgramFormat {
                 cwd,
                 values.get(INPUT),
                 values.get(WRITES),
+                values.get(READS),
                 values.get(DISK),
                 values.get(WATCH),
                 values.get(HANDOVER),

@@ -74,10 +74,10 @@ public final class ScenarioDraft {
     /**
      * Lists the random faults of a scenario as planned ones.
      *
-     * @param scenario as this draft describes it
+     * @param scenario as this draft describes it, or with its random faults listed already
      */
     public ScenarioDraft withDrawnFaults(Scenario scenario) {
-        if (scenario.chaos().isEmpty()) {
+        if (get("chaos").isEmpty()) {
             return this;
         }
         return with("chaos", "")
@@ -85,7 +85,8 @@ public final class ScenarioDraft {
                         "faults",
                         Stream.concat(
                                         list("faults").stream(),
-                                        scenario.chaos().get().draw(scenario.seed()).entries().stream()
+                                        scenario.withDrawnFaults().faults().entries().stream()
+                                                .skip(list("faults").size())
                                                 .map(fault -> entry(fault, false)))
                                 .toList())
                 .withDeadlinesFromCalm();

@@ -1,6 +1,7 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.Template;
@@ -15,7 +16,9 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The format of a rule of {@code watch:}. */
@@ -24,15 +27,21 @@ final class WatchFormat {
     static final Scalar<Template> TEMPLATE = ValueTypes.TEXT.map("a text (in quotes if it has braces)", Template::new);
     static final Scalar<LinePattern> PATTERN = ValueTypes.TEXT.map("a text or regular expression", LinePattern::of);
 
-    private static final Parameter<LinePattern> LINE =
-            Parameter.of("line", PATTERN, "text or regular expression in a printed line");
+    private static final ImmutableMap<WatchRule.Source, Parameter<Optional<LinePattern>>> SOURCES = Maps.toMap(
+            List.of(WatchRule.Source.values()),
+            source -> Parameter.of(source.toString(), ValueTypes.maybe(PATTERN), source.doc()));
+    private static final Parameter<Optional<LinePattern>> CONTENT =
+            Parameter.of("content", ValueTypes.maybe(PATTERN), "text or regular expression in that message");
     private static final ImmutableMap<WatchRule.Key, Parameter<Optional<Template>>> VALUES = Maps.toMap(
             List.of(WatchRule.Key.values()),
             key -> Parameter.of(key.toString(), ValueTypes.maybe(TEMPLATE), key.doc()));
 
     static final ValueType<WatchRule> RULE = RecordType.checked(
             "a rule such as {line: I lead, leader: self}",
-            Parameters.of(LINE).and(VALUES.values().asList()),
+            Parameters.of()
+                    .and(SOURCES.values().asList())
+                    .and(List.of(CONTENT))
+                    .and(VALUES.values().asList()),
             WatchFormat::rule);
 
     private WatchFormat() {}
@@ -40,8 +49,16 @@ final class WatchFormat {
     private static Optional<WatchRule> rule(Values values, Tree.Mapping mapping, Scope scope) {
         ImmutableMap.Builder<WatchRule.Key, Template> given = ImmutableMap.builder();
         VALUES.forEach((key, parameter) -> values.get(parameter).ifPresent(value -> given.put(key, value)));
-        WatchRule rule = new WatchRule(values.get(LINE), given.buildOrThrow());
-        warnIfLiteral(rule.line(), mapping.valuePlace(LINE.name()), scope);
+        Map<WatchRule.Source, LinePattern> sources = new LinkedHashMap<>();
+        SOURCES.forEach(
+                (source, parameter) -> values.get(parameter).ifPresent(pattern -> sources.put(source, pattern)));
+        if (sources.size() != 1) {
+            return scope.refuse(mapping.place(), "a rule needs exactly one of 'line', 'sends' and 'receives'");
+        }
+        Map.Entry<WatchRule.Source, LinePattern> source = Iterables.getOnlyElement(sources.entrySet());
+        WatchRule rule = new WatchRule(source.getKey(), source.getValue(), values.get(CONTENT), given.buildOrThrow());
+        warnIfLiteral(rule.pattern(), mapping.valuePlace(rule.source().toString()), scope);
+        rule.content().ifPresent(content -> warnIfLiteral(content, mapping.valuePlace(CONTENT.name()), scope));
         return Optional.of(rule);
     }
 

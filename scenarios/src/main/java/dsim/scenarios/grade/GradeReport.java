@@ -1,6 +1,10 @@
 package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -12,22 +16,32 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
+import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.study.SeedList;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The reports of a class and of each of its students. */
-public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
+/**
+ * The reports of a class and of each of its students.
+ *
+ * @param leftOut the variations that the teacher's solution does not pass with
+ */
+public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableList<Variation> leftOut) {
 
     /**
      * The report of the class.
      *
      * @param students how many were to be graded; an interruption leaves fewer marks
+     * @param pages the names of the files beside the report, by student
      */
-    public Document ofClass(List<Mark> marks, int students) {
-        long passed = marks.stream().filter(Mark::hasPassed).count();
+    public Document ofClass(List<Mark> marks, int students, Map<String, String> pages) {
+        Multiset<Mark.Result> results = ImmutableMultiset.copyOf(Lists.transform(marks, Mark::result));
+        int passed = results.count(Mark.Result.PASSED);
+        int open = results.count(Mark.Result.OPEN);
         List<Section> sections = new ArrayList<>();
         sections.add(Facts.of(
                 "",
@@ -35,18 +49,21 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
                 new Facts.Fact("scenario", "", scenario),
                 new Facts.Fact("seeds", "", seeds.size()),
                 new Facts.Fact("passed", "", passed),
-                new Facts.Fact("failed", "", marks.size() - passed)));
+                new Facts.Fact("failed", "", results.count(Mark.Result.FAILED)),
+                new Facts.Fact("open", "", open),
+                new Facts.Fact("leftOut", "", keys(leftOut))));
         sections.add(Table.of("", "Students", marks)
-                .words("", "student", mark -> mark.submission().student())
-                .words("", "result", Mark::hasPassed)
+                .words("", "student", mark -> linked(mark.submission().student(), pages))
+                .words("", "result", GradeReport::result)
                 .words("", "why", GradeReport::why)
-                .with(Column.below("", "observed"), Mark::reason)
+                .with(Column.below("", "observed"), mark -> mark.finding().observed())
                 .build());
         sections.add(answer(marks));
         return new Document(
                 "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
-                passed == marks.size() ? Status.PASS : Status.FAIL,
+                status(results, marks.size() < students),
                 passed + " of " + Numbers.counted(marks.size(), "student") + " passed"
+                        + (open > 0 ? ", " + open + " open" : "")
                         + (marks.size() < students
                                 ? "; interrupted before the other " + (students - marks.size())
                                 : ""),
@@ -55,42 +72,97 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
                 ImmutableList.of());
     }
 
-    /** The short form lists only the students who failed. */
-    private static Answer answer(List<Mark> marks) {
-        List<Mark> failed = marks.stream().filter(mark -> !mark.hasPassed()).toList();
-        boolean isLackedByAll =
-                !marks.isEmpty() && marks.stream().allMatch(mark -> mark.kind() == Mark.Kind.MISSING_FILE);
+    private static Status status(Collection<Mark.Result> results, boolean isIncomplete) {
+        if (results.contains(Mark.Result.FAILED)) {
+            return Status.FAIL;
+        } else if (isIncomplete) {
+            return Status.INCONCLUSIVE;
+        }
+        return results.contains(Mark.Result.OPEN) ? Status.VACUOUS : Status.PASS;
+    }
+
+    private static Object linked(String student, Map<String, String> pages) {
+        String page = pages.get(student);
+        return page == null ? student : new Value.Link(student, page);
+    }
+
+    private static Object result(Mark mark) {
+        Mark.Result result = mark.result();
+        return result == Mark.Result.OPEN ? result : result == Mark.Result.PASSED;
+    }
+
+    /** The short form leaves out the students who have passed without a remark. */
+    private Answer answer(List<Mark> marks) {
+        boolean isLackedByAll = !marks.isEmpty()
+                && marks.stream().allMatch(mark -> mark.submission().lack().isPresent());
         return Answer.of(
-                        "A student passes if no check fails with any of the seeds.",
+                        "A student passes if every seed tests all checks and none fails.",
+                        marks.stream().anyMatch(mark -> mark.result() == Mark.Result.OPEN)
+                                ? "An open result is neither a pass nor a failure: its reason is in the whole report."
+                                : "",
+                        leftOut.isEmpty()
+                                ? ""
+                                : "Left out for all, since the reference solution does not pass with it: "
+                                        + Variation.nouns(leftOut) + ".",
                         isLackedByAll
                                 ? "Every folder lacks a file. If that program is yours, give its group the key"
                                         + " 'folder: .'."
                                 : "")
-                .showing(Table.of("", "Students who failed", failed)
+                .showing(Table.of(
+                                "",
+                                "Students to look at",
+                                Iterables.filter(marks, mark -> !why(mark).isEmpty()))
                         .words("", "student", mark -> mark.submission().student())
+                        .words("", "result", GradeReport::result)
                         .words("", "why", GradeReport::why)
                         .build());
     }
 
-    private static String why(Mark mark) {
-        return switch (mark.kind()) {
-            case PASSED -> "";
+    /** The reason for a result in a few words; empty for a pass without a remark. */
+    public static String why(Mark mark) {
+        Mark.Kind kind = mark.finding().kind();
+        String exits = mark.runsWithExit() == 0 ? "" : "exited with an error" + share(mark.runsWithExit(), mark);
+        String alsoExits = exits.isEmpty() ? "" : "; " + exits;
+        return switch (kind) {
+            case PASSED -> exits;
             case FAILED_CHECK ->
-                String.join(", ", mark.checks()) + " (" + mark.failedRuns().size() + " of "
-                        + Numbers.counted(mark.runs().size(), "seed") + ")";
-            default -> mark.kind().toString();
+                String.join(", ", mark.checks())
+                        + share(mark.failedRuns().size(), mark)
+                        + mark.need().map(GradeReport::need).orElse("")
+                        + alsoExits;
+            case UNTESTED, TEACHERS_PROGRAM ->
+                kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + alsoExits;
+            case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + alsoExits;
+            case NO_PROGRAM, OTHER_FILES, BROKEN, NOT_STARTED -> kind.toString();
         };
+    }
+
+    private static String share(long runs, Mark mark) {
+        return " (" + runs + " of " + Numbers.counted(mark.runs().size(), "seed") + ")";
+    }
+
+    private static String need(Mark.Need need) {
+        String nouns = Variation.nouns(need.variations());
+        return need.passesWithout()
+                ? "; needs " + nouns + ", and passes without"
+                : "; the first of them needs " + nouns;
+    }
+
+    private static String keys(List<Variation> variations) {
+        return String.join("; ", Lists.transform(variations, Variation::key));
     }
 
     private static Table data(List<Mark> marks) {
         return Table.of("students", "Students", marks)
                 .words("student", "student", mark -> mark.submission().student())
                 .words("folder", "folder", mark -> mark.submission().folder())
-                .words("result", "result", mark -> mark.hasPassed() ? "passed" : "failed")
+                .words("result", "result", Mark::result)
                 .words(
                         "cause",
                         "cause",
-                        mark -> mark.hasPassed() ? "" : mark.kind().toString())
+                        mark -> mark.result() == Mark.Result.PASSED
+                                ? ""
+                                : mark.finding().kind())
                 .words("checks", "checks", mark -> String.join("; ", mark.checks()))
                 .numbers("seeds", "seeds", mark -> mark.runs().size())
                 .numbers(
@@ -98,10 +170,15 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
                 .numbers(
                         "firstSeed",
                         "first failing seed",
-                        mark -> mark.failedRuns().isEmpty()
-                                ? Value.NONE
-                                : RunReport.seed(mark.failedRuns().get(0).seed()))
-                .words("reason", "reason", Mark::reason)
+                        mark -> mark.failedRuns().stream().findFirst().map(run -> RunReport.seed(run.seed())))
+                .words("reason", "reason", mark -> mark.finding().observed())
+                .numbers("openSeeds", "open seeds", Mark::openRuns)
+                .numbers("seedsWithExit", "seeds with an error exit", Mark::runsWithExit)
+                .words(
+                        "needs",
+                        "needs",
+                        mark -> mark.need().map(need -> keys(need.variations())).orElse(""))
+                .words("passesWithout", "passes without", mark -> mark.need().map(Mark.Need::passesWithout))
                 .build();
     }
 
@@ -112,16 +189,22 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds) {
      */
     public Document ofStudent(Mark mark, List<Section> failure) {
         List<Section> sections = new ArrayList<>();
-        if (!mark.hasPassed()) {
-            sections.add(new Paragraphs("reason", "Observed", ImmutableList.of(mark.reason())));
+        String observed = mark.finding().observed();
+        if (!observed.isEmpty()) {
+            sections.add(new Paragraphs("reason", "Observed", ImmutableList.of(observed)));
         }
         sections.addAll(failure);
+        String why = why(mark);
         return Document.of(
                 mark.submission().student() + ": " + scenario,
-                mark.hasPassed() ? Status.PASS : Status.FAIL,
-                mark.hasPassed()
-                        ? "no check failed with seeds " + SeedList.range(seeds.get(0), seeds.size())
-                        : why(mark),
+                status(List.of(mark.result()), false),
+                switch (mark.result()) {
+                    case PASSED ->
+                        "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
+                                + (why.isEmpty() ? "" : ", but a program " + why);
+                    case OPEN -> "open: " + why;
+                    case FAILED -> why;
+                },
                 sections);
     }
 }

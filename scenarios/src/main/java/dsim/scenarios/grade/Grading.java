@@ -1,10 +1,19 @@
 package dsim.scenarios.grade;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.hunt.Aim;
+import dsim.scenarios.hunt.Evidence;
+import dsim.scenarios.hunt.Minimizer;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Variation;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.Journal;
 import dsim.scenarios.study.RunSummary;
@@ -12,92 +21,162 @@ import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
 
 /** Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel. */
 public final class Grading {
 
-    private final ImmutableList<Seed> seeds;
+    /**
+     * What all students get.
+     *
+     * @param isAimed whether random faults {@linkplain Aim aim} at messages
+     * @param runLimit the real time for one run
+     */
+    public record Plan(ImmutableList<Seed> seeds, boolean isAimed, Duration runLimit) {}
+
+    private final Plan plan;
     private final Journal journal;
+    private final Ticker clock;
     private final TraceSink events;
-    private final AtomicLong reused = new AtomicLong();
+
+    /** The runs that this grading has made or counted as reused, by their keys and seeds. */
+    private final Set<String> known = new HashSet<>();
+
+    private long reused;
 
     /**
      * Creates a grading.
      *
      * @param events sees all events; may stop a run
      */
-    public Grading(ImmutableList<Seed> seeds, Journal journal, TraceSink events) {
-        this.seeds = seeds;
+    public Grading(Plan plan, Journal journal, Ticker clock, TraceSink events) {
+        this.plan = plan;
         this.journal = journal;
+        this.clock = clock;
         this.events = events;
     }
 
     /** How many runs the journal had. */
-    public long reused() {
-        return reused.get();
+    public synchronized long reused() {
+        return reused;
     }
 
     /** The mark of a student; empty if a run was stopped. */
-    public Optional<Mark> mark(Submission submission) {
-        List<RunSummary> runs = new ArrayList<>();
+    public Optional<Mark> mark(Submission submission, ImmutableSet<Variation> variations) {
         try {
-            if (submission.lack().isEmpty() && !hunt(submission.draft(), runs)) {
-                return Optional.empty();
+            Mark mark = hunt(submission, variations, plan.seeds());
+            ImmutableList<Variation> needed =
+                    mark.finding().kind() == Mark.Kind.FAILED_CHECK ? needed(mark) : ImmutableList.of();
+            if (needed.isEmpty()) {
+                return Optional.of(mark);
             }
-            return Optional.of(new Mark(submission, ImmutableList.copyOf(runs), Optional.empty()));
+            Mark without = hunt(submission, without(variations, needed), plan.seeds());
+            return Optional.of(mark.needing(new Mark.Need(needed, without.result() == Mark.Result.PASSED)));
+        } catch (RunStoppedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The mark of the teacher's solution, without the variations that keep it from passing; empty if a run was stopped. If it does
+     * not pass, no variation is the cause.
+     */
+    public Optional<Mark> markReference(Submission reference, ImmutableSet<Variation> variations) {
+        try {
+            Mark mark = hunt(reference, variations, plan.seeds());
+            while (mark.result() != Mark.Result.PASSED && !mark.variations().isEmpty()) {
+                ImmutableList<Variation> needed = needed(mark);
+                mark = hunt(
+                        reference,
+                        needed.isEmpty() ? ImmutableSet.of() : without(mark.variations(), needed),
+                        plan.seeds());
+            }
+            return Optional.of(mark);
+        } catch (RunStoppedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static ImmutableSet<Variation> without(Set<Variation> variations, List<Variation> some) {
+        return Sets.difference(variations, ImmutableSet.copyOf(some)).immutableCopy();
+    }
+
+    /** The fewest variations with which the seed that decides a mark still does not pass. */
+    private ImmutableList<Variation> needed(Mark mark) {
+        Mark.Finding finding = mark.finding();
+        Seed seed = plan.seeds().get(finding.run());
+        return Minimizer.minimal(mark.variations().asList(), left -> {
+            Mark single = hunt(mark.submission(), ImmutableSet.copyOf(left), ImmutableList.of(seed));
+            return single.runs().isEmpty() || single.runs().get(0).summary().outcome() != Status.PASS;
+        });
+    }
+
+    /** Throws a {@link RunStoppedException} if a run was stopped. */
+    private Mark hunt(Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds) {
+        List<GradedRun> runs = new ArrayList<>();
+        Optional<String> obstacle = Optional.empty();
+        try {
+            if (submission.lack().isEmpty()) {
+                hunt(submission, submission.varied(variations), seeds, runs);
+            }
         } catch (ProgramException e) {
-            return Optional.of(
-                    new Mark(submission, ImmutableList.copyOf(runs), Optional.of(String.valueOf(e.getMessage()))));
+            obstacle = Optional.of(String.valueOf(e.getMessage()));
         }
+        return new Mark(submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty());
     }
 
-    /** Adds the runs of the seeds, and returns whether none was stopped. */
-    private boolean hunt(ScenarioDraft draft, List<RunSummary> runs) {
-        Scenario scenario =
-                draft.compile().orElseThrow(() -> new ProgramException("the folder has changed while it was graded"));
-        String key = Journal.keyOf(scenario, draft.text());
+    private void hunt(Submission submission, ScenarioDraft draft, List<Seed> seeds, List<GradedRun> runs) {
+        Scenario scenario = Submission.compiled(draft);
+        String key = Journal.keyOf(scenario, draft.text() + plan.isAimed() + submission.teachers());
         for (Seed seed : seeds) {
-            Optional<RunSummary> kept = find(key, seed);
-            RunSummary run = kept.orElseGet(() -> run(scenario.withSeed(seed)));
-            if (hasFailed(run, ScenarioRun.NOT_STOPPED)) {
-                return false;
-            } else if (kept.isEmpty()) {
-                keep(key, run);
-            }
+            GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), submission)));
             runs.add(run);
-            if (hasFailed(run, Mark.STARTS) || hasFailed(run, ScenarioRun.WITHIN_LIMITS)) {
-                break;
+            if (run.isLast()) {
+                return;
             }
         }
-        return true;
     }
 
-    private static boolean hasFailed(RunSummary run, String check) {
-        return run.failed().stream().anyMatch(failure -> failure.check().equals(check));
+    /** The scenario with its seed as it is run. */
+    public Scenario aimed(Scenario scenario) {
+        return plan.isAimed() ? Aim.of(scenario, events, new TimeLimit(clock, plan.runLimit())) : scenario;
     }
 
-    private RunSummary run(Scenario scenario) {
-        FailedStart start = new FailedStart();
-        RunSummary run = RunSummary.of(ScenarioRun.evaluate(scenario, events, start));
-        return start.reason()
-                .filter(reason -> run.outcome() != Status.PASS && !hasFailed(run, ScenarioRun.NOT_STOPPED))
-                .map(reason -> run.failing(new RunSummary.Failure(Mark.STARTS, reason)))
-                .orElse(run);
+    private GradedRun run(Scenario scenario, Submission submission) {
+        Scenario aimed = aimed(scenario);
+        Incidents incidents = new Incidents(scenario.groups().stream()
+                .filter(group -> submission.teachers().contains(group.name()))
+                .flatMap(group -> group.addresses().stream())
+                .collect(ImmutableSet.toImmutableSet()));
+        Evidence.Endings endings = new Evidence.Endings();
+        TimeLimit limit = new TimeLimit(clock, plan.runLimit());
+        RunResult result = ScenarioRun.evaluate(aimed, events, incidents, endings, limit);
+        limit.check(result);
+        GradedRun run = GradedRun.of(
+                result, Evidence.of(result, scenario.faults().entries().size(), endings), incidents.first());
+        if (run.failure(ScenarioRun.NOT_STOPPED).isPresent()) {
+            throw new RunStoppedException("interrupted");
+        }
+        return run;
     }
 
-    private synchronized Optional<RunSummary> find(String key, Seed seed) {
+    private synchronized Optional<GradedRun> find(String key, Seed seed) {
         Optional<RunSummary> kept = journal.find(key, seed);
-        kept.ifPresent(any -> reused.incrementAndGet());
-        return kept;
+        if (known.add(key + seed) && kept.isPresent()) {
+            reused++;
+        }
+        return kept.map(GradedRun::new);
     }
 
-    private synchronized void keep(String key, RunSummary run) {
+    private synchronized GradedRun keep(String key, GradedRun run) {
         try {
-            journal.keep(key, run);
+            journal.keep(key, run.summary());
+            return run;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,41 +1,77 @@
 package dsim.scenarios.grade;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.document.Status;
-import dsim.scenarios.program.Programs;
+import dsim.scenarios.hunt.Evidence;
+import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The result of one student.
+ * The result of one student. A pass needs evidence in every seed, a failure is the program's own, and all else is open.
  *
+ * @param variations those that the seeds drew
  * @param runs in the order of the seeds; they end early where further seeds would tell nothing new
- * @param obstacle why a run had no result
+ * @param obstacle why the next run had no result
+ * @param need the variations without which the first failing seed does not fail
  */
-public record Mark(Submission submission, ImmutableList<RunSummary> runs, Optional<String> obstacle) {
+public record Mark(
+        Submission submission,
+        ImmutableSet<Variation> variations,
+        ImmutableList<GradedRun> runs,
+        Optional<String> obstacle,
+        Optional<Need> need) {
 
-    /** The name under which a run reports that a program ended at its start. */
-    static final String STARTS = "starts";
+    /**
+     * The variations that a failure needs.
+     *
+     * @param passesWithout whether the student passes with all seeds if they are left out
+     */
+    public record Need(ImmutableList<Variation> variations, boolean passesWithout) {}
 
-    /** Why a student has passed or failed. */
+    public enum Result {
+        PASSED,
+        FAILED,
+        OPEN;
+
+        @Override
+        public String toString() {
+            return Ascii.toLowerCase(name());
+        }
+    }
+
+    /** Why a student has a result. */
     public enum Kind {
-        PASSED("passed"),
-        MISSING_FILE("missing file"),
-        DID_NOT_START("did not start"),
-        NO_RESULT("no result"),
-        ENDLESS("endless loop"),
-        OTHER_WORDING("other wording or no output"),
-        FAILED_CHECK("failed check"),
-        UNTESTED("nothing tested");
+        PASSED(Result.PASSED, "passed"),
+        NO_PROGRAM(Result.FAILED, "missing file"),
+        OTHER_FILES(Result.OPEN, "missing file"),
+        BROKEN(Result.FAILED, "did not start"),
+        NOT_STARTED(Result.OPEN, "did not start"),
+        ENDLESS(Result.FAILED, "endless loop"),
+        FAILED_CHECK(Result.FAILED, "failed check"),
+        NO_RESULT(Result.OPEN, "no result"),
+        TEACHERS_PROGRAM(Result.OPEN, "the teacher's program failed"),
+        OTHER_WORDING(Result.OPEN, "other wording or no output"),
+        UNTESTED(Result.OPEN, "nothing tested");
 
+        private final Result result;
         private final String words;
 
-        Kind(String words) {
+        Kind(Result result, String words) {
+            this.result = result;
             this.words = words;
+        }
+
+        public Result result() {
+            return result;
         }
 
         @Override
@@ -44,69 +80,113 @@ public record Mark(Submission submission, ImmutableList<RunSummary> runs, Option
         }
     }
 
-    public Kind kind() {
-        if (submission.lack().isPresent()) {
-            return Kind.MISSING_FILE;
-        } else if (obstacle.isPresent()) {
-            return Kind.NO_RESULT;
-        } else if (checks().contains(STARTS)) {
-            return Kind.DID_NOT_START;
-        } else if (checks().contains(ScenarioRun.WITHIN_LIMITS)) {
-            return Kind.ENDLESS;
-        } else if (runs.stream().allMatch(Mark::hasOtherWording)) {
-            return Kind.OTHER_WORDING;
-        } else if (!checks().isEmpty()) {
-            return Kind.FAILED_CHECK;
-        }
-        return runs.stream().anyMatch(run -> run.outcome() == Status.PASS) ? Kind.PASSED : Kind.UNTESTED;
+    /**
+     * The reason for a result.
+     *
+     * @param run the index of the seed that shows it
+     */
+    public record Finding(Kind kind, int run, String observed) {}
+
+    /** The first reason that applies. */
+    public Finding finding() {
+        boolean hasOtherWording = hasOtherWording();
+        ImmutableSet<String> ending = ending();
+        return submission
+                .lack()
+                .map(lack -> new Finding(lack.hasPrograms() ? Kind.OTHER_FILES : Kind.NO_PROGRAM, 0, lack.text()))
+                .or(() -> first(Kind.BROKEN, run -> run.cause(GradedRun.Note.BROKEN)))
+                .or(() -> first(Kind.NOT_STARTED, run -> run.cause(GradedRun.Note.NOT_STARTED)))
+                .or(() -> first(Kind.ENDLESS, run -> run.failure(ScenarioRun.WITHIN_LIMITS)))
+                .or(() -> first(Kind.FAILED_CHECK, run -> failure(run, hasOtherWording)))
+                .or(() -> obstacle.map(text -> new Finding(Kind.NO_RESULT, runs.size(), text)))
+                .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
+                .or(() -> first(
+                        Kind.OTHER_WORDING,
+                        run -> hasOtherWording && run.summary().outcome() != Status.PASS && !run.isLeftOpen()
+                                ? Optional.of(String.join("; ", run.warnings()))
+                                : Optional.empty()))
+                .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
+                .or(() -> Optional.of(new Finding(Kind.UNTESTED, 0, "no random fault had an effect"))
+                        .filter(any ->
+                                runs.stream().allMatch(run -> run.evidence().isCalm())))
+                .or(() -> first(Kind.PASSED, Mark::exit))
+                .orElse(new Finding(Kind.PASSED, 0, ""));
     }
 
-    /** Whether a rule matched no line of programs that worked. */
-    private static boolean hasOtherWording(RunSummary run) {
-        return run.metrics().containsKey(Programs.UNMATCHED_RULES)
-                && run.failed().stream()
-                        .noneMatch(failure -> failure.check().equals("always " + Programs.NO_EXCEPTION));
+    private Optional<Finding> first(Kind kind, Function<GradedRun, Optional<String>> observed) {
+        return IntStream.range(0, runs.size())
+                .boxed()
+                .flatMap(index -> observed
+                        .apply(runs.get(index))
+                        .map(text -> new Finding(
+                                kind, index, "seed " + runs.get(index).seed() + ": " + text))
+                        .stream())
+                .findFirst();
     }
 
-    public boolean hasPassed() {
-        return kind() == Kind.PASSED;
+    private static Optional<String> failure(GradedRun run, boolean hasOtherWording) {
+        return Optional.of(run.ownFailures(hasOtherWording))
+                .filter(failures -> !failures.isEmpty())
+                .map(failures -> Stream.concat(
+                                failures.stream().map(each -> each.check() + ": " + each.says()),
+                                run.warnings().stream().limit(2))
+                        .collect(Collectors.joining("; ")));
     }
 
-    private RunSummary lastRun() {
-        return runs.get(runs.size() - 1);
+    private static Optional<String> exit(GradedRun run) {
+        return run.note(GradedRun.Note.GAVE_UP)
+                .or(() -> run.note(GradedRun.Note.NOT_STARTED))
+                .or(() -> run.note(GradedRun.Note.BROKEN));
     }
 
-    public List<RunSummary> failedRuns() {
-        return runs.stream().filter(run -> run.outcome() == Status.FAIL).toList();
+    private boolean hasOtherWording() {
+        return runs.stream().allMatch(GradedRun::missesFacts);
+    }
+
+    private ImmutableSet<String> ending() {
+        return Evidence.ending(runs.stream().map(GradedRun::evidence));
+    }
+
+    public Result result() {
+        return finding().kind().result();
+    }
+
+    /** The runs in which a check has failed by the student's fault. */
+    public List<GradedRun> failedRuns() {
+        boolean hasOtherWording = hasOtherWording();
+        return finding().kind().result() != Result.FAILED
+                ? List.of()
+                : runs.stream()
+                        .filter(run -> !run.ownFailures(hasOtherWording).isEmpty())
+                        .toList();
+    }
+
+    /** How many runs have neither passed nor failed. */
+    long openRuns() {
+        ImmutableSet<String> ending = ending();
+        return runs.stream()
+                        .filter(run -> run.summary().outcome() == Status.FAIL
+                                || run.evidence().doubt(ending).isPresent())
+                        .count()
+                - failedRuns().size();
+    }
+
+    /** In how many runs a program of the student has ended with a status other than 0. */
+    long runsWithExit() {
+        return runs.stream().filter(run -> exit(run).isPresent()).count();
     }
 
     /** The names of the checks that failed with any seed. */
     List<String> checks() {
-        return runs.stream()
-                .flatMap(run -> run.failed().stream())
+        boolean hasOtherWording = hasOtherWording();
+        return failedRuns().stream()
+                .flatMap(run -> run.ownFailures(hasOtherWording).stream())
                 .map(RunSummary.Failure::check)
                 .distinct()
                 .toList();
     }
 
-    /** What was observed; empty for a student who has passed. */
-    public String reason() {
-        return switch (kind()) {
-            case PASSED -> "";
-            case MISSING_FILE -> submission.lack().orElseThrow();
-            case NO_RESULT -> obstacle.orElseThrow();
-            case DID_NOT_START, ENDLESS -> lastRun().failed().reverse().get(0).says();
-            case OTHER_WORDING, UNTESTED ->
-                runs.get(0).warnings().isEmpty()
-                        ? "no fault had an effect"
-                        : String.join("; ", runs.get(0).warnings());
-            case FAILED_CHECK -> {
-                RunSummary first = failedRuns().get(0);
-                yield Stream.concat(
-                                first.failed().stream().map(each -> each.check() + ": " + each.says()),
-                                first.warnings().stream().limit(2))
-                        .collect(Collectors.joining("; ", "seed " + first.seed() + ": ", ""));
-            }
-        };
+    Mark needing(Need variationsOfFailure) {
+        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure));
     }
 }

@@ -71,13 +71,13 @@ public final class StudentFiles implements ResourceLoader {
     }
 
     /** What the scenario has asked for in vain, and what the folder has instead. */
-    public Optional<String> lack() {
+    public Optional<Submission.Lack> lack() {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
         Path root = directory.resolve(folder);
         if (!Files.isDirectory(root)) {
-            return Optional.of("it is a file, not a folder");
+            return Optional.of(new Submission.Lack("it is a file, not a folder", true));
         }
         String lack = String.join(", ", missing) + (missing.size() == 1 ? " is" : " are") + " missing";
         try (Stream<Path> all = Files.walk(root, DEPTH_MAX)) {
@@ -86,10 +86,11 @@ public final class StudentFiles implements ResourceLoader {
                     .sorted()
                     .limit(LISTED_MAX)
                     .toList();
-            return Optional.of(
-                    lack + "; the folder has " + (programs.isEmpty() ? "no Python file" : String.join(", ", programs)));
+            return Optional.of(new Submission.Lack(
+                    lack + "; the folder has " + (programs.isEmpty() ? "no Python file" : String.join(", ", programs)),
+                    !programs.isEmpty()));
         } catch (IOException | UncheckedIOException e) {
-            return Optional.of(lack + "; the folder cannot be read");
+            return Optional.of(new Submission.Lack(lack + "; the folder cannot be read", true));
         }
     }
 }

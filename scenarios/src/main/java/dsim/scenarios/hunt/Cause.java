@@ -2,16 +2,23 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.model.Check;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Prints;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceSink;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Keeps the cause of a failure while its scenario shrinks. A scenario is calm without its faults, the loss and duplicates of its
@@ -32,6 +39,9 @@ final class Cause {
     /** How many of the first faults remain in a calm scenario, since the check expects their effect. */
     private final int setting;
 
+    /** The faults whose effect the check may be waiting for, as text. Without them it would fail for another reason. */
+    private final ImmutableList<String> awaited;
+
     private final ImmutableSet<String> failedAnyway;
     private final boolean isKnown;
 
@@ -43,8 +53,41 @@ final class Cause {
                 .map(checks -> !checks.contains(check))
                 .orElse(false);
         this.setting = passesWithoutFaults ? 0 : first.plannedFaults();
+        this.awaited = passesWithoutFaults || !waits(first)
+                ? ImmutableList.of()
+                : faults(first.draft()).stream()
+                        .limit(setting > 0 ? setting : Integer.MAX_VALUE)
+                        .collect(ImmutableList.toImmutableList());
         this.failedAnyway = failedWhenCalm(first.draft(), setting).orElse(ImmutableSet.of(check));
         this.isKnown = !failedAnyway.contains(check);
+    }
+
+    /** Whether the failed check asks for something that only the scenario's author knows the occasion of, such as a line. */
+    private static boolean waits(Shrinker.Failing failing) {
+        ImmutableList<ExpectationSpec> claims = failing.result().scenario().claims();
+        return IntStream.range(0, claims.size())
+                .filter(i -> failing.result()
+                        .verdicts()
+                        .get(i)
+                        .name()
+                        .equals(failing.failure().check()))
+                .mapToObj(claims::get)
+                .anyMatch(claim -> claim instanceof ExpectationSpec.Sometimes
+                        || claim instanceof ExpectationSpec.Finally last && waits(last.check())
+                        || claim instanceof ExpectationSpec.Eventually eventually && waits(eventually.check()));
+    }
+
+    private static boolean waits(Check<?> check) {
+        Object condition = check.definition().condition();
+        return condition instanceof Checker || condition instanceof Prints prints && prints.who() != Prints.Who.NONE;
+    }
+
+    private static List<String> faults(ScenarioDraft draft) {
+        return Lists.transform(draft.list(FAULTS), FlowText::of);
+    }
+
+    boolean hasAwaitedFaults(ScenarioDraft candidate) {
+        return faults(candidate).containsAll(awaited);
     }
 
     /** Whether the check passes in the calm original. */

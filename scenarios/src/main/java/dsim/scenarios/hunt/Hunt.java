@@ -2,17 +2,22 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.check.ClientRequest;
+import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.study.LocalExecutor;
 import dsim.scenarios.study.RunExecutor;
 import dsim.scenarios.study.RunWarnings;
 import dsim.scenarios.study.WorkerPool;
+import dsim.trace.TraceSink;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +36,10 @@ import java.util.stream.Stream;
  * @param firstSeed the first one
  * @param seeds how many at most
  * @param isSearch whether to stop at the first seed that fails; otherwise the failure rate is measured
+ * @param isAimed whether random faults {@linkplain Aim aim} at messages; only for programs
  */
-public record Hunt(Scenario scenario, String definition, Seed firstSeed, long seeds, boolean isSearch) {
+public record Hunt(
+        Scenario scenario, String definition, Seed firstSeed, long seeds, boolean isSearch, boolean isAimed) {
 
     private static final int SAMPLES_MAX = 20;
 
@@ -40,10 +47,10 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
      * What was found.
      *
      * @param runs how many seeds were run, from the first on
-     * @param vacuous how many runs passed, but a fault had no effect
+     * @param vacuous how many runs had no failure, but a fault without an effect or a check with nothing to judge
      * @param failures by the index of the seed, from 0
      * @param requests the client requests of all runs, by their outcomes
-     * @param untested how many vacuous runs had a check that saw nothing to judge
+     * @param open why runs without a failure have not passed, by the index of the seed
      * @param warnings the most frequent ones of the runs
      * @param samples the digests of a few seeds, the first failing one among them
      */
@@ -53,7 +60,7 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
             long vacuous,
             ImmutableSortedMap<Long, Failure> failures,
             ImmutableMap<ClientRequest.Outcome, Long> requests,
-            long untested,
+            ImmutableSortedMap<Long, String> open,
             ImmutableList<String> warnings,
             ImmutableMap<Seed, String> samples) {
 
@@ -72,19 +79,18 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
             Status outcome,
             ImmutableList<Failure> failed,
             ImmutableLongArray requests,
-            boolean isUntested,
+            Evidence evidence,
             ImmutableList<String> warnings,
             String digest)
             implements Serializable {
 
-        static Run of(RunResult result) {
+        static Run of(RunResult result, int planned, Evidence.Endings endings) {
             return new Run(
                     result.outcome(),
                     Failure.of(result).stream().collect(ImmutableList.toImmutableList()),
                     ImmutableLongArray.copyOf(
                             Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
-                    result.outcome() == Status.VACUOUS
-                            && result.verdicts().stream().anyMatch(verdict -> verdict.evaluated() == 0),
+                    Evidence.of(result, planned, endings),
                     result.warnings(),
                     result.digest());
         }
@@ -110,11 +116,7 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
                 () -> next.get() < seeds && !isOver.getAsBoolean() && !(isSearch && !failures.isEmpty())
                         ? Optional.of(batch(next, executor))
                         : Optional.empty(),
-                batch -> executor.run(
-                        scenario,
-                        definition,
-                        batch.stream().map(this::seed).collect(ImmutableList.toImmutableList()),
-                        Run::of),
+                batch -> run(executor, batch.stream().map(this::seed).collect(ImmutableList.toImmutableList())),
                 (batch, finished) -> {
                     for (int i = 0; i < finished.size(); i++) {
                         long index = batch.get(i);
@@ -128,7 +130,9 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
                 this,
                 runs.headMap(end).size(),
                 runs.headMap(end).values().stream()
-                        .filter(run -> run.outcome() == Status.VACUOUS)
+                        .filter(run -> run.outcome() == Status.VACUOUS
+                                || run.outcome() == Status.PASS
+                                        && run.evidence().isCalm())
                         .count(),
                 ImmutableSortedMap.copyOf(failures.headMap(end)),
                 Maps.toMap(
@@ -136,9 +140,42 @@ public record Hunt(Scenario scenario, String definition, Seed firstSeed, long se
                         outcome -> runs.headMap(end).values().stream()
                                 .mapToLong(run -> run.requests().get(outcome.ordinal()))
                                 .sum()),
-                runs.headMap(end).values().stream().filter(Run::isUntested).count(),
+                open(runs.headMap(end)),
                 RunWarnings.of(runs.headMap(end).values().stream().map(Run::warnings)),
                 samples(runs.headMap(end), failures));
+    }
+
+    /** The scenario that a seed runs. The listeners may stop a run that is needed for that. */
+    public Scenario scenarioOf(Seed seed, TraceSink... listeners) {
+        return isAimed ? Aim.of(scenario.withSeed(seed), listeners) : scenario.withSeed(seed);
+    }
+
+    /** Programs run only in this process, where their endings can be followed. */
+    private ImmutableList<Run> run(RunExecutor executor, ImmutableList<Seed> batch) {
+        int planned = scenario.faults().entries().size();
+        if (!(scenario.hasPrograms() && executor instanceof LocalExecutor local)) {
+            return executor.run(scenario, definition, batch, result -> Run.of(result, planned, new Evidence.Endings()));
+        }
+        ImmutableList.Builder<Run> runs = ImmutableList.builder();
+        for (Seed seed : batch) {
+            Evidence.Endings endings = new Evidence.Endings();
+            RunResult result = ScenarioRun.evaluate(scenarioOf(seed, local.events()), local.events(), endings);
+            if (result.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals)) {
+                break;
+            }
+            runs.add(Run.of(result, planned, endings));
+        }
+        return runs.build();
+    }
+
+    private static ImmutableSortedMap<Long, String> open(SortedMap<Long, Run> runs) {
+        ImmutableSet<String> ending = Evidence.ending(runs.values().stream().map(Run::evidence));
+        ImmutableSortedMap.Builder<Long, String> open = ImmutableSortedMap.naturalOrder();
+        runs.forEach((index, run) -> run.evidence()
+                .doubt(ending)
+                .filter(any -> run.failed().isEmpty())
+                .ifPresent(doubt -> open.put(index, doubt)));
+        return open.buildOrThrow();
     }
 
     /** Repeating them adds a twentieth to a hunt at most, apart from the first. */

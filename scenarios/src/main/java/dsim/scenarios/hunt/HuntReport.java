@@ -50,7 +50,8 @@ public final class HuntReport {
                         new Facts.Fact("scenario", "", result.hunt().scenario().name()),
                         new Facts.Fact("seeds", "", result.runs()),
                         new Facts.Fact("failed", "", result.failures().size()),
-                        new Facts.Fact("vacuous", "", result.vacuous()))));
+                        new Facts.Fact("vacuous", "", result.vacuous()),
+                        new Facts.Fact("open", "", result.open().size()))));
         if (result.requests().values().stream().anyMatch(count -> count > 0)) {
             all.add(new Facts(
                     "requests",
@@ -70,25 +71,24 @@ public final class HuntReport {
         if (!warnings.isEmpty()) {
             all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
         }
-        if (result.vacuous() > 0) {
+        if (result.vacuous() > result.open().size()) {
             all.add(new Paragraphs(
                     "notes",
                     "Notes",
-                    ImmutableList.of(Numbers.counted(result.vacuous(), "run")
-                            + " passed, but a planned fault or all random ones had no effect"
-                            + (result.warnings().isEmpty()
-                                    ? ""
-                                    : ", or a rule or check saw nothing (see the warnings)"))));
+                    ImmutableList.of(
+                            Numbers.counted(result.vacuous() - result.open().size(), "run")
+                                    + " passed, but a planned fault or all random ones had no effect")));
         }
         all.add(Answer.of(
                         result.runs() == 1 && !isInterrupted
                                 ? SeedList.range(result.hunt().firstSeed(), 1).hint()
-                                : "")
+                                : "",
+                        firstOpen())
                 .showing(Iterables.toArray(
                         Iterables.filter(all.build(), each -> !each.key().equals("warnings")), Section.class)));
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
-                !result.failures().isEmpty() ? Status.FAIL : isUntested() ? Status.VACUOUS : Status.PASS,
+                !result.failures().isEmpty() ? Status.FAIL : result.open().isEmpty() ? Status.PASS : Status.VACUOUS,
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
                 all.addAll(failure).build());
     }
@@ -105,13 +105,15 @@ public final class HuntReport {
         String seeds = Numbers.counted(result.runs(), "seed")
                 + (isInterrupted ? ": " : " (" + SeedList.range(result.hunt().firstSeed(), result.runs()) + "): ");
         Proportion rate = new Proportion(failed, result.runs());
-        if (isUntested()) {
-            return seeds + "none failed, but in each a check had nothing to judge";
-        } else if (failed == 0) {
+        int open = result.open().size();
+        if (failed == 0 && open == 0) {
             return seeds + "all passed, failure rate below " + percent(rate.upperBound()) + " % (95 %)";
         }
-        String passed =
-                seeds + Numbers.grouped(result.runs() - failed) + " passed, " + Numbers.grouped(failed) + " failed";
+        String passed = seeds + Numbers.grouped(result.runs() - failed - open) + " passed, "
+                + (open > 0 ? Numbers.grouped(open) + " open, " : "") + Numbers.grouped(failed) + " failed";
+        if (failed == 0) {
+            return passed;
+        }
         String interval = result.hunt().isSearch()
                 ? ""
                 : " (" + percent(rate.share()) + " %, 95 % CI " + percent(rate.low()) + " to " + percent(rate.high())
@@ -119,8 +121,12 @@ public final class HuntReport {
         return passed + interval + ", first: seed " + result.firstFailing().orElseThrow();
     }
 
-    private boolean isUntested() {
-        return result.runs() > 0 && result.untested() == result.runs();
+    /** Why the first open seed is open, as a sentence; empty if there is none. */
+    private String firstOpen() {
+        return result.open().entrySet().stream()
+                .findFirst()
+                .map(open -> "Seed " + result.hunt().seed(open.getKey()) + " is open: " + open.getValue() + ".")
+                .orElse("");
     }
 
     private static String percent(double share) {

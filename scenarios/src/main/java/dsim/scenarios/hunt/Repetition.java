@@ -28,7 +28,7 @@ public final class Repetition {
      */
     public static Optional<String> difference(Hunt.Result result, TraceSink events) {
         for (Map.Entry<Seed, String> sample : result.samples().entrySet()) {
-            Scenario scenario = result.hunt().scenario().withSeed(sample.getKey());
+            Scenario scenario = result.hunt().scenarioOf(sample.getKey(), events);
             RunResult again = ScenarioRun.evaluate(scenario, events);
             if (again.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals)) {
                 return Optional.empty();

@@ -118,7 +118,12 @@ public final class Shrinker {
      * @param finder what has found the failure, such as {@code hunt}
      */
     public static Failing explicit(ScenarioDraft draft, Seed seed, String finder) {
-        Scenario scenario = draft.compile().orElseThrow().withSeed(seed);
+        return explicit(draft, draft.compile().orElseThrow().withSeed(seed), finder);
+    }
+
+    /** As {@link #explicit(ScenarioDraft, Seed, String)}, with the scenario of the seed, whose faults may be {@linkplain Aim aimed}. */
+    public static Failing explicit(ScenarioDraft draft, Scenario scenario, String finder) {
+        Seed seed = scenario.seed();
         ScenarioDraft explicit =
                 draft.with("seed", seed.toString()).withDrawnFaults(scenario).withDrawnRequests(scenario);
         for (String key : ImmutableList.of("scenario", "question", "expected", "measure", "sweep")) {
@@ -167,7 +172,7 @@ public final class Shrinker {
 
     /** Runs a candidate, and keeps it if it fails alike. */
     private boolean fails(ScenarioDraft candidate) {
-        if (isOver.getAsBoolean() || rejected.contains(candidate.text())) {
+        if (isOver.getAsBoolean() || rejected.contains(candidate.text()) || !cause.hasAwaitedFaults(candidate)) {
             return false;
         }
         runs++;

@@ -4,8 +4,11 @@ import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
+import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Scenario;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 
 /**
@@ -22,9 +25,30 @@ public record Checker<C>(String folder, String file) implements BiFunction<Deplo
     /** A line that a program has printed or logged. */
     public record Line(long atNanos, String node, String text) {}
 
+    /** A message of the run. */
+    public record Sent(long atNanos, OptionalLong arrivedAtNanos, Message message) {
+
+        public Sent arrivedAt(long nanos) {
+            return new Sent(atNanos, OptionalLong.of(nanos), message);
+        }
+    }
+
+    /**
+     * What a checker says of a run.
+     *
+     * @param status passed, failed, or vacuous if it cannot judge the run
+     * @param reason empty if the run has passed
+     */
+    public record Result(Status status, String reason) {}
+
     /** The check as the expectations of a scenario hold it. */
     public CheckDefinition<C> definition() {
         return new CheckDefinition<>("checker " + file, DOC, this);
+    }
+
+    /** Whether a scenario has a checker. */
+    public static boolean isIn(Scenario scenario) {
+        return scenario.claims().stream().anyMatch(claim -> of(claim).isPresent());
     }
 
     /** The checker of an expectation, if it has one. */

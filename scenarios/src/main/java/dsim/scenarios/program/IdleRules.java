@@ -1,24 +1,38 @@
 package dsim.scenarios.program;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** The rules of {@code watch:} that have matched no line in a run. */
+/** The rules of {@code watch:} that have matched nothing in a run. */
 public final class IdleRules {
 
-    private record Rule(String group, WatchRule rule) {}
+    private record Rule(String group, WatchRule rule) {
+
+        String noun() {
+            return switch (rule.source()) {
+                case LINE -> "line";
+                case SENDS -> "sent message";
+                case RECEIVES -> "received message";
+            };
+        }
+    }
 
     private final Map<Rule, NearestLines> idle = new LinkedHashMap<>();
+    private final Set<WatchRule> matched = new HashSet<>();
 
     /** Adds the rules of a group, before the run. */
     public void add(String group, ProgramSettings config) {
-        config.watch().forEach(rule -> idle.put(new Rule(group, rule), new NearestLines(rule.line(), 1)));
+        config.watch().forEach(rule -> idle.put(new Rule(group, rule), new NearestLines(rule.pattern(), 1)));
     }
 
     /** Groups may share a list of rules of which each uses a part, such as readers and writers. */
     void onMatch(String group, WatchRule rule, ProgramSettings.Edition edition) {
+        matched.add(rule);
         idle.keySet()
                 .removeIf(each -> each.rule.equals(rule)
                         && (each.group.equals(group) || edition != ProgramSettings.Edition.FIRST));
@@ -28,11 +42,21 @@ public final class IdleRules {
         Optional.ofNullable(idle.get(new Rule(group, rule))).ifPresent(nearest -> nearest.offer(line));
     }
 
+    /** How many of the rules give a kind of fact that no other rule has given. */
+    public int indispensable() {
+        Set<String> given =
+                matched.stream().flatMap(rule -> rule.kinds().stream()).collect(ImmutableSet.toImmutableSet());
+        return (int) idle.keySet().stream()
+                .filter(each -> !given.containsAll(each.rule.kinds()))
+                .count();
+    }
+
     /** One for each rule. */
     public ImmutableList<String> warnings() {
         return idle.entrySet().stream()
-                .map(each -> "the watch rule '" + each.getKey().rule.line() + "' matched no line of group "
-                        + each.getKey().group + each.getValue().clause())
+                .map(each -> "the watch rule '" + each.getKey().rule.pattern() + "' matched no "
+                        + each.getKey().noun() + " of group " + each.getKey().group
+                        + each.getValue().clause(each.getKey().noun()))
                 .collect(ImmutableList.toImmutableList());
     }
 }

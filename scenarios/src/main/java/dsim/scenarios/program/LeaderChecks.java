@@ -5,7 +5,6 @@ import dsim.algorithm.Deployment;
 import dsim.check.Condition;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,8 +16,12 @@ final class LeaderChecks {
 
     static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
         Predicate<Leaders> isSettled = leaders -> edition != ProgramSettings.Edition.FIRST && leaders.haveAllExited();
-        Function<Leaders, Optional<Leaders.Objection>> objection =
-                leaders -> isSettled.test(leaders) ? leaders.objectionAtExit() : leaders.objection();
+        Function<Leaders, Optional<Leaders.Objection>> objection = leaders -> isSettled.test(leaders)
+                ? leaders.objectionAtExit()
+                : leaders.objection()
+                        .or(() -> edition.isAtLeast(ProgramSettings.Edition.THIRD)
+                                ? leaders.outdatedFollower()
+                                : Optional.empty());
         return Condition.reading(
                 state,
                 leaders -> objection.apply(leaders).isEmpty(),
@@ -43,14 +46,7 @@ final class LeaderChecks {
                 .mapToLong(config -> config.handover().toNanos())
                 .max()
                 .orElse(run.config().handover().toNanos());
-        return Condition.of(
-                new LatestEvent(),
-                latest -> latest.nanos - leaders.overlapSinceNanos().orElse(latest.nanos) <= handover,
-                latest -> leaders.description()
-                        + leaders.overlapSinceNanos()
-                                .map(since -> " since " + seconds(since))
-                                .orElse("") + "; " + seconds(handover) + " are allowed for a handover",
-                latest -> second(leaders));
+        return new AtMostOne(leaders, handover, run.config().edition().isAtLeast(ProgramSettings.Edition.THIRD));
     }
 
     private static Optional<Address> second(Leaders leaders) {
@@ -61,13 +57,47 @@ final class LeaderChecks {
         return Numbers.fixed(nanos / 1e9, 3) + " s";
     }
 
-    private static final class LatestEvent implements TraceSink {
+    private static final class AtMostOne implements Condition {
 
-        private long nanos;
+        private final Leaders leaders;
+        private final long handoverNanos;
+        private final boolean needsLeader;
+        private long nowNanos;
+
+        AtMostOne(Leaders leaders, long handoverNanos, boolean needsLeader) {
+            this.leaders = leaders;
+            this.handoverNanos = handoverNanos;
+            this.needsLeader = needsLeader;
+        }
 
         @Override
         public void on(TraceEvent event) {
-            nanos = event.timeNanos();
+            nowNanos = event.timeNanos();
+        }
+
+        @Override
+        public boolean holds() {
+            return nowNanos - leaders.overlapSinceNanos().orElse(nowNanos) <= handoverNanos;
+        }
+
+        @Override
+        public boolean isVacuous() {
+            return needsLeader && !leaders.hasHadLeader();
+        }
+
+        @Override
+        public String explanation() {
+            return isVacuous()
+                    ? "no node ever led"
+                    : leaders.description()
+                            + leaders.overlapSinceNanos()
+                                    .map(since -> " since " + seconds(since))
+                                    .orElse("") + "; " + seconds(handoverNanos) + " are allowed for a handover";
+        }
+
+        @Override
+        public Address node() {
+            return second(leaders).orElse(TraceEvent.noNode());
         }
     }
 }

@@ -3,10 +3,12 @@ package dsim.scenarios.program;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.check.RoleTracker;
 import dsim.trace.TraceEvent;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,15 +37,25 @@ final class Leaders implements RoleTracker {
     /** The last leader of each program that has exited with status 0, except leaders that a node has given up since. */
     private final Map<Address, String> exited = new LinkedHashMap<>();
 
+    /** The node that led when it went down, for each follower that has said no more than {@code other} since. */
+    private final Map<Address, Address> lostLeaders = new HashMap<>();
+
+    /** The names by which followers knew a leader without an identity when it went down. */
+    private final Map<String, Address> formerNames = new HashMap<>();
+
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
+    private boolean hasHadLeader;
 
     @Override
     public void on(TraceEvent event) {
         Address node = event.node();
         switch (event.kind()) {
             case OBSERVATION -> observe(node, event.subject());
-            case CRASH -> accepted.remove(node);
+            case CRASH -> {
+                onDown(node);
+                accepted.remove(node);
+            }
             case PAUSE -> paused.add(node);
             case START, RESUME -> paused.remove(node);
             default -> {}
@@ -51,8 +63,27 @@ final class Leaders implements RoleTracker {
         String leader = accepted.get(node);
         if (leader != null && !paused.contains(node) && isSelf(leader, node)) {
             leadingSinceNanos.putIfAbsent(node, event.timeNanos());
+            hasHadLeader = true;
         } else {
             leadingSinceNanos.remove(node);
+        }
+    }
+
+    /** What followers have said of a sole leader does not apply to its successor. */
+    private void onDown(Address node) {
+        if (!holders().equals(ImmutableList.of(node))) {
+            return;
+        }
+        Set<String> names = new HashSet<>();
+        accepted.forEach((follower, leader) -> {
+            if (leader.equals(WatchRule.OTHER)) {
+                lostLeaders.putIfAbsent(follower, node);
+            } else if (!follower.equals(node) && !leader.equals(WatchRule.NONE)) {
+                names.add(leader);
+            }
+        });
+        if (names.size() == 1 && !ids.containsKey(node)) {
+            formerNames.putIfAbsent(Iterables.getOnlyElement(names), node);
         }
     }
 
@@ -62,6 +93,9 @@ final class Leaders implements RoleTracker {
         } else if (observation instanceof ProgramObservation.KnowsLeader knows) {
             accept(node, normalized(knows.leader()));
         } else if (observation instanceof ProgramObservation.Exited exit) {
+            if (exit.status() != 0) {
+                onDown(node);
+            }
             String leader = accepted.remove(node);
             if (leader != null && exit.status() == 0) {
                 exited.put(node, leader);
@@ -82,6 +116,7 @@ final class Leaders implements RoleTracker {
 
     private void accept(Address node, String leader) {
         exited.remove(node);
+        lostLeaders.remove(node);
         String former = accepted.put(node, leader);
         if (former != null && !former.equals(leader) && !former.equals(WatchRule.NONE)) {
             exited.entrySet().removeIf(each -> names(former, each.getKey()) && isSelf(each.getValue(), each.getKey()));
@@ -136,6 +171,34 @@ final class Leaders implements RoleTracker {
     /** Empty if one node leads and all live nodes know it. */
     Optional<Objection> objection() {
         return objection(holders(), accepted);
+    }
+
+    /** A follower that still has a leader which went down, while another node leads. */
+    Optional<Objection> outdatedFollower() {
+        Optional<Address> leader = holders().stream().findFirst();
+        for (Map.Entry<Address, String> follower : accepted.entrySet()) {
+            Address node = follower.getKey();
+            String id = follower.getValue();
+            Address former = id.equals(WatchRule.OTHER) ? lostLeaders.get(node) : formerNames.get(id);
+            if (former != null
+                    && !paused.contains(node)
+                    && leader.filter(now -> !now.equals(former) && !names(id, now))
+                            .isPresent()) {
+                return Optional.of(new Objection(
+                        node,
+                        node.host()
+                                + (id.equals(WatchRule.OTHER)
+                                        ? " has named no leader since " + former.host() + " went down"
+                                        : " follows " + id + ", which was " + former.host())
+                                + ", but " + description()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a node has led at some time. */
+    boolean hasHadLeader() {
+        return hasHadLeader;
     }
 
     /** Whether the election is over, because its programs have ended. */

@@ -1,9 +1,8 @@
 package dsim.scenarios.program;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import com.google.common.base.Strings;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -16,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class LinePattern {
 
     private final String text;
-    private final Pattern pattern;
+    private final Expression pattern;
     private final Optional<String> syntaxError;
     private final boolean countsSpaces;
 
-    private LinePattern(String text, Pattern pattern, Optional<String> syntaxError, boolean countsSpaces) {
+    private LinePattern(String text, Expression pattern, Optional<String> syntaxError, boolean countsSpaces) {
         this.text = text;
         this.pattern = pattern;
         this.syntaxError = syntaxError;
@@ -30,9 +29,10 @@ public final class LinePattern {
     /** A pattern. A text that is no regular expression matches only literally. */
     public static LinePattern of(String text) {
         try {
-            return new LinePattern(text, Pattern.compile(text), Optional.empty(), false);
+            return new LinePattern(text, new Expression(Pattern.compile(text)), Optional.empty(), false);
         } catch (PatternSyntaxException e) {
-            return new LinePattern(text, Pattern.compile(Pattern.quote(text)), Optional.of(e.getDescription()), false);
+            return new LinePattern(
+                    text, new Expression(Pattern.compile(Pattern.quote(text))), Optional.of(e.getDescription()), false);
         }
     }
 
@@ -49,20 +49,34 @@ public final class LinePattern {
 
     /** The number of groups in parentheses. */
     public int groups() {
-        return pattern.matcher("").groupCount();
+        return pattern.groups();
     }
 
     boolean isIn(String line) {
         return forms(line)
-                .anyMatch(form -> form.contains(text) || pattern.matcher(form).find());
+                .anyMatch(form ->
+                        form.contains(text) || pattern.match(form, false).isPresent());
+    }
+
+    /** Whether the pattern matches the whole of a word, in upper or lower case. */
+    boolean matchesWord(String word) {
+        return Ascii.equalsIgnoreCase(text, word)
+                || pattern.ignoringCase().match(word, true).isPresent();
+    }
+
+    /** What a group matches in such a word. */
+    String groupInWord(String word, int number) {
+        return pattern.ignoringCase()
+                .match(word, true)
+                .map(groups -> groups.apply(number))
+                .orElse("");
     }
 
     /** What a group matches in a line; empty if it matches nothing. */
     public String group(String line, int number) {
         return forms(line)
-                .map(pattern::matcher)
-                .filter(Matcher::find)
-                .map(found -> Strings.nullToEmpty(found.group(number)))
+                .flatMap(form -> pattern.match(form, false).stream())
+                .map(groups -> groups.apply(number))
                 .findFirst()
                 .orElse("");
     }

@@ -57,9 +57,9 @@ final class NearestLines {
     }
 
     /** The end of an explanation, such as {@code ; nearest: 'Leader: 4'}. */
-    String clause() {
+    String clause(String noun) {
         return nearest.isEmpty()
-                ? "; there was no other line"
+                ? "; there was no other " + noun
                 : nearest.stream()
                         .map(near -> "'" + near.line + "'")
                         .collect(Collectors.joining(", ", "; nearest: ", ""));

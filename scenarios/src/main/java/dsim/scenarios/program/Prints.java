@@ -54,11 +54,12 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     @Override
     public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
-        return new Matches(pattern.in(run.config().edition()), Optional.empty());
+        return new Matches(run.config().edition(), Optional.empty());
     }
 
     private final class Matches implements Condition {
 
+        private final ProgramSettings.Edition edition;
         private final LinePattern sought;
 
         /** A line counts only if it is printed after the latest trigger. */
@@ -66,35 +67,44 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         private final Map<Address, Integer> counts = new HashMap<>();
         private final Map<Address, NearestLines> nearest = new HashMap<>();
+        private Copies<Address> copies = new Copies<>();
         private Optional<Address> printer = Optional.empty();
         private String line = "";
 
-        Matches(LinePattern sought, Optional<Trigger> since) {
-            this.sought = sought;
+        Matches(ProgramSettings.Edition edition, Optional<Trigger> since) {
+            this.edition = edition;
+            this.sought = pattern.in(edition);
             this.since = since;
         }
 
         @Override
         public Condition after(Trigger trigger) {
-            return trigger.equals(Trigger.CALM) ? this : new Matches(sought, Optional.of(trigger));
+            return trigger.equals(Trigger.CALM) ? this : new Matches(edition, Optional.of(trigger));
         }
 
         @Override
         public void on(TraceEvent event) {
             if (event.subject() instanceof ProgramObservation.Output output) {
-                onLine(event.node(), output.line());
+                onLine(
+                        event.node(),
+                        output instanceof ProgramObservation.Logged logged
+                                        && edition.isAtLeast(ProgramSettings.Edition.THIRD)
+                                ? logged.file()
+                                : "",
+                        output.line());
             } else if (since.isPresent() && since.get().isAt(event)) {
                 counts.clear();
+                copies = new Copies<>();
                 printer = Optional.empty();
             }
         }
 
-        private void onLine(Address by, String text) {
+        private void onLine(Address by, String file, String text) {
             Address counted = who == Who.EACH ? by : TraceEvent.noNode();
             if (count(counted) >= times || !(nodes.isEmpty() || nodes.contains(by))) {
                 return;
             } else if (sought.isIn(text)) {
-                counts.merge(counted, 1, Integer::sum);
+                counts.merge(counted, copies.isNew(file, by) ? 1 : 0, Integer::sum);
                 printer = Optional.of(by);
                 line = text;
             } else if (who != Who.NONE) {
@@ -138,7 +148,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                             : lines + (count(counted) > 1 ? " were" : " was") + " printed")
                     + (who == Who.NONE || count(counted) > 0
                             ? ""
-                            : nearest(counted).clause());
+                            : nearest(counted).clause("line"));
         }
 
         @Override

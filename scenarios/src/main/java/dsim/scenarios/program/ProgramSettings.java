@@ -24,6 +24,7 @@ public record ProgramSettings(
         Optional<Template> cwd,
         ImmutableList<Template> input,
         Writes writes,
+        Reads reads,
         Disk disk,
         ImmutableList<WatchRule> watch,
         Duration handover,
@@ -34,11 +35,25 @@ public record ProgramSettings(
         Optional<LinePattern> messageType)
         implements ProgramConfig {
 
-    /** How lines and messages are read. */
+    /** How programs run, and how their lines and messages are read. Earlier editions serve the records of earlier releases. */
     public enum Edition {
         /** As in release 0.2.0, for its records: spaces count, a type is the first word, and a program that has exited knows no leader. */
         FIRST,
-        SECOND
+        /**
+         * As in release 0.3.0: a follower may name a crashed leader, a line counts once for each place that it is written to, a rule
+         * without a match makes a run vacuous, descriptors have no limit, there is no terminal, and a thread stays away briefly.
+         */
+        SECOND,
+        THIRD;
+
+        /** The value of the key {@code edition}. */
+        public int number() {
+            return ordinal() + 1;
+        }
+
+        public boolean isAtLeast(Edition other) {
+            return compareTo(other) >= 0;
+        }
     }
 
     /**
@@ -67,6 +82,7 @@ public record ProgramSettings(
                 Optional.empty(),
                 ImmutableList.of(),
                 writes,
+                reads,
                 disk,
                 watch,
                 handover,
@@ -106,6 +122,14 @@ public record ProgramSettings(
                     ? new Rng(StreamKey.of(seed, "writes")).pick(ImmutableList.of(WHOLE, WHOLE, MERGED, SPLIT))
                     : this;
         }
+    }
+
+    /** How the writes of other programs arrive at a program. */
+    public enum Reads {
+        /** As the key {@code writes} of the sender says. */
+        ANY,
+        /** Neither split nor merged. */
+        WHOLE
     }
 
     /** Which nodes see the files that a program writes. */

@@ -8,8 +8,8 @@ import dsim.scenarios.model.Scenario;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
+import dsim.trace.TraceSink;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
@@ -19,7 +19,7 @@ public interface Programs extends AutoCloseable {
     /** The check that every scenario with programs has. */
     String NO_EXCEPTION = "no-exception";
 
-    /** The metric that counts the rules which have matched no line, if there are any. */
+    /** The metric that counts the rules which have matched nothing, and whose kind of fact no other rule has given. */
     String UNMATCHED_RULES = "rules.unmatched";
 
     /** The support for a language, which {@link ServiceLoader} finds. */
@@ -34,9 +34,13 @@ public interface Programs extends AutoCloseable {
      *
      * @param counts further metrics by name
      * @param fixed what no group has varied
+     * @param edition the earliest one of the groups
      */
     record Findings(
-            ImmutableList<String> warnings, ImmutableMap<String, Integer> counts, ImmutableList<Variation> fixed) {}
+            ImmutableList<String> warnings,
+            ImmutableMap<String, Integer> counts,
+            ImmutableList<Variation> fixed,
+            ProgramSettings.Edition edition) {}
 
     /**
      * Prepares the programs of a scenario.
@@ -51,15 +55,17 @@ public interface Programs extends AutoCloseable {
     }
 
     /** For each node with a program, what starts it. */
-    ImmutableMap<Address, Function<Machine, Program>> starters();
+    ImmutableMap<Address, Function<Machine, Program>> starters(List<StepListener> listeners);
+
+    /** The sink through which rules and checkers see the messages. */
+    TraceSink traffic();
 
     /**
      * Calls a checker after the run.
      *
-     * @return its objection; empty if the run passes
      * @throws ProgramException if the checker itself fails
      */
-    Optional<String> check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults);
+    Checker.Result check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults);
 
     /** Called after the run. */
     Findings findings();

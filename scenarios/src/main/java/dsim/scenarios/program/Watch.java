@@ -3,6 +3,7 @@ package dsim.scenarios.program;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.actor.Observation;
 import dsim.check.Operation;
 import dsim.check.Property;
@@ -14,8 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Applies the rules of {@code watch:} to the lines of one process. */
+/** Applies the rules of {@code watch:} to the lines and messages of one process. */
 public final class Watch {
 
     private static final int QUOTED = 120;
@@ -25,12 +27,15 @@ public final class Watch {
 
     private record Hold(String lock, String holder) {}
 
+    private record Statement(WatchRule.Key fact, ImmutableMap<WatchRule.Key, String> values) {}
+
     private final String group;
     private final ProgramSettings config;
     private final Function<Template, String> expand;
     private final IdleRules idle;
     private final Consumer<Observation> facts;
     private final Set<Hold> holds = new LinkedHashSet<>();
+    private final Copies<Statement> copies = new Copies<>();
 
     /** The ids of the operations that have not ended, by their {@code op}. */
     private final Map<String, Long> open = new HashMap<>();
@@ -68,19 +73,42 @@ public final class Watch {
         }
     }
 
+    /**
+     * Reads a line.
+     *
+     * @param file empty for the terminal
+     */
+    public void onLine(String file, String line) {
+        String output = config.edition().isAtLeast(ProgramSettings.Edition.THIRD) ? file : "";
+        apply(
+                WatchRule.Source.LINE,
+                line,
+                rule -> rule.read(line, config.edition(), expand),
+                statement -> copies.isNew(output, statement));
+    }
+
+    /** Reads a message that the node has sent or received. */
+    public void onMessage(WatchRule.Source source, Message message) {
+        apply(source, message.toString(), rule -> rule.read(message, expand), statement -> true);
+    }
+
     /** For each kind of fact, the first rule that matches counts. */
-    public void onLine(String line) {
+    private void apply(
+            WatchRule.Source source,
+            String quotation,
+            Function<WatchRule, ImmutableMap<WatchRule.Key, String>> read,
+            Predicate<Statement> isNew) {
         Set<WatchRule.Key> given = EnumSet.noneOf(WatchRule.Key.class);
-        for (WatchRule rule : config.watch()) {
-            ImmutableMap<WatchRule.Key, String> values = rule.read(line, config.edition(), expand);
+        for (WatchRule rule : Iterables.filter(config.watch(), each -> each.source() == source)) {
+            ImmutableMap<WatchRule.Key, String> values = read.apply(rule);
             if (values.isEmpty()) {
-                idle.onMiss(group, rule, line);
+                idle.onMiss(group, rule, quotation);
             } else {
                 idle.onMatch(group, rule, config.edition());
             }
             values.forEach((key, value) -> {
-                if (key.isFact() && given.add(key)) {
-                    fact(key, value, values, Ascii.truncate(line, QUOTED, "..."))
+                if (key.isFact() && given.add(key) && isNew.test(new Statement(key, values))) {
+                    fact(key, value, values, Ascii.truncate(quotation, QUOTED, "..."))
                             .ifPresent(facts);
                 }
             });
@@ -94,8 +122,14 @@ public final class Watch {
         return switch (fact) {
             case ID -> Optional.of(new ProgramObservation.HasId(value));
             case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
-            case DECIDE -> Optional.of(new Property.Decided(key, value, line));
-            case DELIVER -> Optional.of(new Property.Delivered(value, line));
+            case DECIDE -> {
+                Property.Decided decision = new Property.Decided(key, value, line);
+                yield Optional.of(isOfThread(op) ? new Property.DecidedBy(op, decision) : decision);
+            }
+            case DELIVER -> {
+                Property.Delivered delivery = new Property.Delivered(value, line);
+                yield Optional.of(isOfThread(op) ? new Property.DeliveredBy(op, delivery) : delivery);
+            }
             case ACQUIRE -> {
                 holds.add(new Hold(value, op));
                 yield Optional.of(new Property.Acquired(value, op, line));
@@ -114,6 +148,11 @@ public final class Watch {
             case END -> Optional.ofNullable(open.remove(op)).map(id -> new Operation.Done(id, stored(value)));
             case KEY, VALUE, OP -> throw new AssertionError("no fact: " + fact);
         };
+    }
+
+    /** In earlier editions, {@code op} belongs to other facts of its rule. */
+    private boolean isOfThread(String op) {
+        return !op.isEmpty() && config.edition().isAtLeast(ProgramSettings.Edition.THIRD);
     }
 
     private Operation put(String key, String value) {

@@ -5,15 +5,25 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A rule of {@code watch:}: a printed line gives facts about its node. In their values, {@code $1} is the first group of the pattern. */
-public record WatchRule(LinePattern line, ImmutableMap<Key, Template> values) {
+/**
+ * A rule of {@code watch:}: a line or a message gives facts about its node. In their values, {@code $1} is the first group of the
+ * pattern, and {@code $sender} and {@code $receiver} are the nodes of a message.
+ *
+ * @param pattern for the line, or for the whole type of the message
+ * @param content for the text of the message; if there is one, it has the groups
+ */
+public record WatchRule(
+        Source source, LinePattern pattern, Optional<LinePattern> content, ImmutableMap<Key, Template> values) {
 
     public static final String SELF = "self";
     public static final String NONE = "none";
@@ -22,11 +32,34 @@ public record WatchRule(LinePattern line, ImmutableMap<Key, Template> values) {
     static final String GET = "get";
 
     private static final Pattern GROUP = Pattern.compile("\\$([0-9])");
+    private static final Pattern OF_MESSAGE = Pattern.compile("\\$([0-9]|sender|receiver)");
+
+    /** What a rule matches. */
+    public enum Source {
+        LINE("text or regular expression in a printed line"),
+        SENDS("the type of a message that the node sends, or a regular expression for it"),
+        RECEIVES("the type of a message that arrives at the node, or a regular expression for it");
+
+        private final String doc;
+
+        Source(String doc) {
+            this.doc = doc;
+        }
+
+        public String doc() {
+            return doc;
+        }
+
+        @Override
+        public String toString() {
+            return Ascii.toLowerCase(name());
+        }
+    }
 
     /** The keys of a rule: the facts, in the order in which one line gives them, and then their details. */
     public enum Key {
         ID("identity of this node, such as $1"),
-        LEADER("self, other, none, or an identity such as $1"),
+        LEADER("self, other, none, or an identity such as $1 or $sender"),
         DECIDE("the value that the node has decided"),
         DELIVER("the message that the node has delivered"),
         RELEASE("the lock that the node has released"),
@@ -35,7 +68,14 @@ public record WatchRule(LinePattern line, ImmutableMap<Key, Template> values) {
         END("an operation ends; the value that a get has read, or none"),
         KEY("what a decision or an operation is about", DECIDE, BEGIN),
         VALUE("the value that a put writes", BEGIN),
-        OP("distinguishes concurrent operations or lock holders of one node", BEGIN, END, ACQUIRE, RELEASE);
+        OP(
+                "distinguishes the threads or concurrent operations of one node",
+                DECIDE,
+                DELIVER,
+                BEGIN,
+                END,
+                ACQUIRE,
+                RELEASE);
 
         private final String doc;
         private final ImmutableList<Key> detailOf;
@@ -82,12 +122,16 @@ public record WatchRule(LinePattern line, ImmutableMap<Key, Template> values) {
                     begin.text().equals(PUT) == values.containsKey(Key.VALUE),
                     "a put needs a 'value', and a get has none: 'end' gives what it has read");
         }
+        checkArgument(
+                content.isEmpty() || source != Source.LINE, "'content' belongs to a rule with 'sends' or 'receives'");
+        LinePattern grouped = content.orElse(pattern);
         for (Template value : values.values()) {
             for (Matcher group = GROUP.matcher(value.text()); group.find(); ) {
                 checkArgument(
-                        Integer.parseInt(group.group(1)) <= line.groups(),
-                        line.problem()
-                                .orElse("'line' has no group for " + group.group() + ": mark one with parentheses"));
+                        Integer.parseInt(group.group(1)) <= grouped.groups(),
+                        grouped.problem()
+                                .orElse("'" + (content.isPresent() ? "content" : source) + "' has no group for "
+                                        + group.group() + ": mark one with parentheses"));
             }
         }
     }
@@ -103,14 +147,50 @@ public record WatchRule(LinePattern line, ImmutableMap<Key, Template> values) {
      *
      * @param expand fills the placeholders for the node
      */
-    ImmutableMap<Key, String> read(String printed, ProgramSettings.Edition edition, Function<Template, String> expand) {
-        LinePattern pattern = line.in(edition);
-        return !pattern.isIn(printed)
-                ? ImmutableMap.of()
-                : ImmutableMap.copyOf(Maps.transformValues(
-                        values,
-                        template -> GROUP.matcher(expand.apply(template))
-                                .replaceAll(group -> Matcher.quoteReplacement(
-                                        pattern.group(printed, Integer.parseInt(group.group(1)))))));
+    ImmutableMap<Key, String> read(String line, ProgramSettings.Edition edition, Function<Template, String> expand) {
+        LinePattern sought = pattern.in(edition);
+        return sought.isIn(line)
+                ? filled(GROUP, expand, number -> sought.group(line, Integer.parseInt(number)))
+                : ImmutableMap.of();
+    }
+
+    /** The values that a message gives; none if it does not match. */
+    ImmutableMap<Key, String> read(Message message, Function<Template, String> expand) {
+        if (!pattern.matchesWord(message.type())
+                || !content.map(sought -> sought.isIn(message.content())).orElse(true)) {
+            return ImmutableMap.of();
+        }
+        return filled(OF_MESSAGE, expand, name -> switch (name) {
+            case "sender" -> message.sender();
+            case "receiver" -> message.receiver();
+            default ->
+                content.map(sought -> sought.group(message.content(), Integer.parseInt(name)))
+                        .orElseGet(() -> pattern.groupInWord(message.type(), Integer.parseInt(name)));
+        });
+    }
+
+    private ImmutableMap<Key, String> filled(
+            Pattern reference, Function<Template, String> expand, UnaryOperator<String> value) {
+        return ImmutableMap.copyOf(Maps.transformValues(
+                values,
+                template -> reference
+                        .matcher(expand.apply(template))
+                        .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))));
+    }
+
+    /**
+     * The kinds of facts that a check may depend on, such as {@code acquire} or {@code leader self}. Rules for several wordings give
+     * the same kind. A program need not say that it knows no leader.
+     */
+    ImmutableSet<String> kinds() {
+        ImmutableSet.Builder<String> kinds = ImmutableSet.builder();
+        values.forEach((key, value) -> {
+            if (key == Key.BEGIN || key == Key.LEADER && value.text().equals(SELF)) {
+                kinds.add(key + " " + value.text());
+            } else if (key.isFact() && !(key == Key.LEADER && value.text().equals(NONE))) {
+                kinds.add(key.toString());
+            }
+        });
+        return kinds.build();
     }
 }

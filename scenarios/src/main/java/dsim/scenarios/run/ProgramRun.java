@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.Verdict;
 import dsim.document.Answer;
-import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
@@ -15,7 +15,9 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Variation;
 import dsim.sim.Simulation;
 import dsim.sim.socket.Program;
@@ -41,8 +43,7 @@ final class ProgramRun implements TraceSink {
 
     private ProgramRun(Scenario scenario, Programs programs) {
         this.programs = programs;
-        this.hasChecker =
-                scenario.claims().stream().anyMatch(claim -> Checker.of(claim).isPresent());
+        this.hasChecker = Checker.isIn(scenario);
     }
 
     /**
@@ -50,11 +51,17 @@ final class ProgramRun implements TraceSink {
      *
      * @throws ProgramException if the interpreter is missing or killed, a program needs what is not simulated, or a checker is broken
      */
-    static RunResult execute(Scenario scenario, Simulation.Builder plan, Function<Simulation, RunResult> simulate) {
+    static RunResult execute(
+            Scenario scenario,
+            Simulation.Builder plan,
+            List<TraceSink> listeners,
+            Function<Simulation, RunResult> simulate) {
         try (Programs programs = Programs.open(scenario)) {
             ProgramRun run = new ProgramRun(scenario, programs);
-            programs.starters().forEach(plan::program);
-            Simulation simulation = plan.sink(run).sink(run.traffic).build();
+            programs.starters(ImmutableList.copyOf(Iterables.filter(listeners, StepListener.class)))
+                    .forEach(plan::program);
+            Simulation simulation =
+                    plan.sink(run).sink(run.traffic).sink(programs.traffic()).build();
             RunResult result;
             try {
                 result = simulate.apply(simulation);
@@ -81,9 +88,12 @@ final class ProgramRun implements TraceSink {
     private RunResult completed(RunResult result) {
         Programs.Findings findings = programs.findings();
         ImmutableList<Verdict> verdicts = checked(result);
+        boolean lacksEvidence = findings.edition().isAtLeast(ProgramSettings.Edition.THIRD)
+                ? verdicts.stream().anyMatch(verdict -> verdict.evaluated() == 0)
+                : findings.counts().containsKey(Programs.UNMATCHED_RULES);
         Status outcome = !verdicts.stream().allMatch(Verdict::holds)
                 ? Status.FAIL
-                : findings.counts().containsKey(Programs.UNMATCHED_RULES) ? Status.VACUOUS : result.outcome();
+                : lacksEvidence ? Status.VACUOUS : result.outcome();
         SortedMap<String, Measured> metrics = new TreeMap<>(result.metrics());
         findings.counts()
                 .forEach((name, count) -> metrics.put(
@@ -105,6 +115,9 @@ final class ProgramRun implements TraceSink {
         }
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
         traffic.warning(result.scenario()).ifPresent(warnings::add);
+        Warnings.untested(verdicts).stream()
+                .filter(warning -> !result.warnings().contains(warning))
+                .forEach(warnings::add);
         return new RunResult(
                 result.scenario(),
                 outcome,
@@ -129,16 +142,16 @@ final class ProgramRun implements TraceSink {
         for (int i = 0; i < claims.size() && !isAborted; i++) {
             Optional<Checker<?>> checker = Checker.of(claims.get(i));
             if (checker.isPresent()) {
-                Optional<String> objection = objection(checker.get(), result);
+                Checker.Result said = call(checker.get(), result);
                 verdicts.set(
                         i,
                         new Verdict(
                                 verdicts.get(i).name(),
-                                objection.isEmpty(),
-                                1,
+                                said.status() != Status.FAIL,
+                                said.status() == Status.VACUOUS ? 0 : 1,
                                 result.virtualNanos(),
                                 TraceEvent.noNode(),
-                                objection.orElse("it accepted " + Numbers.counted(lines.size(), "line")),
+                                said.status() == Status.PASS ? "it accepted the run" : said.reason(),
                                 Optional.empty(),
                                 ImmutableList.of(),
                                 true));
@@ -147,14 +160,14 @@ final class ProgramRun implements TraceSink {
         return ImmutableList.copyOf(verdicts);
     }
 
-    private Optional<String> objection(Checker<?> checker, RunResult result) {
+    private Checker.Result call(Checker<?> checker, RunResult result) {
         try {
             return programs.check(checker, lines, result.ledger());
         } catch (ProgramException e) {
             if (hasRaised
                     && result.outcome()
                             == Status.FAIL) { // an error would hide the program's exception, its likely cause
-                return Optional.of(String.valueOf(e.getMessage()));
+                return new Checker.Result(Status.FAIL, String.valueOf(e.getMessage()));
             }
             throw e;
         }

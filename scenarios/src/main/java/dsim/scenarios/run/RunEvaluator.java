@@ -190,7 +190,7 @@ public final class RunEvaluator {
         } else if (spec instanceof ExpectationSpec.History history) {
             Linearizable check = new Linearizable(name, history.model());
             boolean isOfPrograms = scenario.hasPrograms(); // among actors, an empty history is a failure
-            return new Claim(check, () -> isOfPrograms && check.isEmpty(), isOfPrograms);
+            return new Claim(check, () -> check.isEmpty() ? isOfPrograms : !check.hasAnsweredRead(), isOfPrograms);
         }
         throw new AssertionError("unhandled: " + spec);
     }

@@ -237,14 +237,13 @@ public final class RunReport {
 
     private String otherVacuity() {
         return scenario.hasPrograms() || result.verdicts().stream().anyMatch(verdict -> verdict.evaluated() == 0)
-                ? "a check saw no fact or a watch rule matched no line (see the warnings), or no random fault had an"
-                        + " effect"
+                ? "a check had nothing to judge (see the warnings), or no random fault had an" + " effect"
                 : "no random fault had an effect, so the run tested none; another seed draws others";
     }
 
     /** Why a run of a scenario may be vacuous, as a clause. */
     public static String withoutEffect(Scenario scenario) {
-        return (scenario.hasPrograms() ? "a fault or watch rule" : "a fault") + " had no effect";
+        return "a fault had no effect" + (scenario.hasPrograms() ? ", or a check had nothing to judge" : "");
     }
 
     /** The reason why a check passed or failed; for a failure also the last relevant event. */

@@ -20,7 +20,6 @@ import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Executes a scenario in the simulator and evaluates it. */
 public final class ScenarioRun {
@@ -38,6 +37,7 @@ public final class ScenarioRun {
     private final int firstRandomFault;
     private final Simulation.Builder plan;
     private final RunEvaluator evaluator;
+    private final ImmutableList<TraceSink> listeners;
 
     private ScenarioRun(Scenario written, boolean hasReport, TraceSink... listeners) {
         this.scenario = written.withDrawnFaults().withDrawnRequests();
@@ -58,7 +58,8 @@ public final class ScenarioRun {
         evaluator.sinks().forEach(plan::sink);
         evaluator.roles().forEach(plan::role);
         evaluator.roleChanges().forEach(plan::sink);
-        Stream.of(listeners).forEach(plan::sink);
+        this.listeners = ImmutableList.copyOf(listeners);
+        this.listeners.forEach(plan::sink);
     }
 
     /**
@@ -106,7 +107,9 @@ public final class ScenarioRun {
     }
 
     private RunResult execute() {
-        return scenario.hasPrograms() ? ProgramRun.execute(scenario, plan, this::execute) : execute(plan.build());
+        return scenario.hasPrograms()
+                ? ProgramRun.execute(scenario, plan, listeners, this::execute)
+                : execute(plan.build());
     }
 
     private RunResult execute(Simulation simulation) {

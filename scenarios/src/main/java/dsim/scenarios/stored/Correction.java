@@ -31,7 +31,11 @@ public record Correction(String owner, Revision revision) {
                     3,
                     "unanswered operations that no read has seen do not leave a history undecided",
                     ImmutableSet.of("linearizable")),
-            TCP);
+            TCP,
+            new Revision(
+                    5,
+                    "a check that had nothing to compare makes its run vacuous",
+                    ImmutableSet.of("linearizable", "agreement", "same-order", "mutual-exclusion")));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

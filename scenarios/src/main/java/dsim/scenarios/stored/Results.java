@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import dsim.document.Status;
 import dsim.document.Value;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.run.RunReport;
@@ -143,13 +144,25 @@ public record Results(ImmutableMap<Key, Object> values) {
                 .collect(ImmutableList.toImmutableList());
     }
 
+    /** The changed values that a correction accounts for. A corrected check may have made a run vacuous that passed. */
+    public ImmutableList<Key> explainedIn(Results later, Correction correction) {
+        Key verdict = Key.of(VERDICT);
+        boolean hasLostEvidence = get(verdict).equals(Status.PASS.toString())
+                && later.get(verdict).equals(Status.VACUOUS.toString())
+                && values.keySet().stream().filter(Key::isOutcomeOfCheck).anyMatch(correction::explains);
+        return changedIn(later).stream()
+                .filter(key -> correction.explains(key) || hasLostEvidence && key.equals(verdict))
+                .collect(ImmutableList.toImmutableList());
+    }
+
     /** The changed values that no correction accounts for. A corrected check accounts for the verdict, too. */
     public ImmutableList<Key> unexplainedIn(Results later, List<Correction> corrections) {
         ImmutableList<Key> changed = changedIn(later);
         boolean hasCheckChanged = changed.stream().anyMatch(Key::isOutcomeOfCheck);
         return changed.stream()
                 .filter(key -> !(hasCheckChanged && key.field().equals(VERDICT)))
-                .filter(key -> corrections.stream().noneMatch(correction -> correction.explains(key)))
+                .filter(key -> corrections.stream()
+                        .noneMatch(correction -> explainedIn(later, correction).contains(key)))
                 .collect(ImmutableList.toImmutableList());
     }
 

@@ -64,10 +64,8 @@ public record RunSummary(
                 result.warnings());
     }
 
-    /** This summary of a run that has not passed, with another reason for that. */
-    public RunSummary failing(Failure reason) {
-        return new RunSummary(
-                seed, Status.FAIL, digest, events, virtualNanos, ImmutableList.of(reason), metrics, warnings);
+    public RunSummary withWarnings(ImmutableList<String> others) {
+        return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, metrics, others);
     }
 
     private static void put(ImmutableSortedMap.Builder<String, Double> metrics, String name, Measured measured) {

@@ -98,10 +98,10 @@ class PythonVerdictsIT {
                         "a.py is missing; the folder has lab.py",
                         "dan FAILED did not start",
                         "SyntaxError",
-                        "eve FAILED other wording",
+                        "eve open other wording",
                         "nearest: 'picked 1'",
                         "fay FAILED endless loop",
-                        "1 of 6 students passed");
+                        "1 of 6 students passed, 2 open");
         Files.createDirectory(lab.directory().resolve("out"));
         lab.dsim(grade + " --html out/marks.html").assertSays(1, "8 runs reused");
         lab.dsim("run out/marks-bob.yaml").assertSays(1, "decided 2");

@@ -32,7 +32,7 @@ class KnownBugsTest {
     }
 
     private static Optional<Seed> firstFailing(ParseResult scenario, long from, long seeds) {
-        return new Hunt(scenario.orThrow(), scenario.definition().orElseThrow(), Seed.of(from), seeds, true)
+        return new Hunt(scenario.orThrow(), scenario.definition().orElseThrow(), Seed.of(from), seeds, true, false)
                 .run(new LocalExecutor(1, event -> {}), () -> false, () -> {})
                 .firstFailing();
     }

@@ -173,6 +173,12 @@ public final class Host {
         endpoint.connect(binding(socket).family);
     }
 
+    /** The node at the other end of a connection; {@link TraceEvent#noNode()} if it is closed. */
+    public Address peerOf(int socket) {
+        TcpEndpoint endpoint = connections.get(socket);
+        return endpoint == null ? TraceEvent.noNode() : endpoint.peerNode();
+    }
+
     /** Whether a segment of a connection was lost, so that it has to be repeated. */
     public boolean hasLostSegment(int socket) {
         TcpEndpoint endpoint = connections.get(socket);

@@ -265,6 +265,10 @@ final class TcpEndpoint {
 
     // ---- segments
 
+    Address peerNode() {
+        return peerNode;
+    }
+
     boolean hasLostSegment() {
         return hasLostSegment;
     }

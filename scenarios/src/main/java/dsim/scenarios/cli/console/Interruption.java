@@ -2,10 +2,11 @@ package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
-import dsim.trace.TraceSink;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Handles Ctrl-C gracefully: the run stops at its next event, and the process exits after the results are printed. Active until
  * closed.
  */
-public final class Interruption implements TraceSink, AutoCloseable {
+public final class Interruption implements StepListener, AutoCloseable {
 
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Kind.START, Kind.DELIVER, Kind.TIMER);
 
@@ -59,6 +60,13 @@ public final class Interruption implements TraceSink, AutoCloseable {
     @Override
     public void on(TraceEvent event) {
         if (isWanted && KINDS.contains(event.kind())) {
+            throw new RunStoppedException("interrupted");
+        }
+    }
+
+    @Override
+    public void onStep(Address node, boolean hasDeadline) {
+        if (isWanted) {
             throw new RunStoppedException("interrupted");
         }
     }

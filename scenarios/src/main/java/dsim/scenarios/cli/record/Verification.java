@@ -66,8 +66,7 @@ public record Verification(RecordedRun run, Replay replay) {
         Results now = Results.of(replay.again());
         ImmutableList.Builder<String> corrected = ImmutableList.builder();
         for (Correction correction : run.corrections()) {
-            String values = stored.changedIn(now).stream()
-                    .filter(correction::explains)
+            String values = stored.explainedIn(now, correction).stream()
                     .map(key -> key + " was " + JsonPrinter.line(stored.get(key)) + " and is "
                             + JsonPrinter.line(now.get(key)))
                     .collect(Collectors.joining(", "));

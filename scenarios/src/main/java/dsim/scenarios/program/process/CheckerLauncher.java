@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Calls checkers. They are Python files, whatever the language of the programs. */
 public interface CheckerLauncher {
@@ -18,7 +17,12 @@ public interface CheckerLauncher {
      * @param directory an empty one, for this call
      * @param disks for each node, where its files and its working directory are
      */
-    Optional<String> call(
-            Checker<?> checker, Path directory, List<Checker.Line> lines, FaultReport faults, Map<String, Object> disks)
+    Checker.Result call(
+            Checker<?> checker,
+            Path directory,
+            List<Checker.Line> lines,
+            List<Checker.Sent> messages,
+            FaultReport faults,
+            Map<String, Object> disks)
             throws IOException;
 }

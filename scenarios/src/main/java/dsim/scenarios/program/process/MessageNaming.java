@@ -47,20 +47,43 @@ final class MessageNaming {
     Payload of(byte[] bytes, boolean isDatagram) {
         Payload plain = Payloads.of(bytes, isDatagram);
         String firstWord = limited(plain.type(), firstWords);
-        String type = Payloads.textOf(bytes).map(text -> type(text, firstWord)).orElse(firstWord);
+        String type =
+                Payloads.textOf(bytes).map(text -> type(bytes, text, firstWord)).orElse(firstWord);
         return new Payload(type, plain.text(), plain.bytes(), isDatagram, firstWord);
     }
 
-    /** A fault that was written for release 0.2.0 names a message by its first word, which therefore remains its type. */
-    private String type(String text, String firstWord) {
-        boolean keepsFirstWord = config.edition() == ProgramSettings.Edition.FIRST || typesInFaults.contains(firstWord);
+    private String type(byte[] bytes, String text, String firstWord) {
         return config.messageType()
-                .map(pattern ->
-                        Ascii.truncate(pattern.group(text, 1), LENGTH_MAX, "").replaceAll("\\W", "_"))
+                .map(pattern -> word(pattern.group(text, 1)))
                 .filter(found -> !found.isEmpty())
-                .or(() -> keepsFirstWord ? Optional.empty() : Optional.of(TypeByValue.of(text)))
+                .or(() -> guess(bytes, text, firstWord))
                 .map(found -> limited(found, types))
                 .orElse(firstWord);
+    }
+
+    /** A fault that was written for an earlier release names a message as that did, and this name remains its type. */
+    private Optional<String> guess(byte[] bytes, String text, String firstWord) {
+        if (config.edition() == ProgramSettings.Edition.FIRST || typesInFaults.contains(firstWord)) {
+            return Optional.empty();
+        }
+        String byValue = TypeByValue.of(text);
+        if (config.edition() == ProgramSettings.Edition.SECOND || typesInFaults.contains(byValue)) {
+            return Optional.of(byValue);
+        }
+        return Optional.of(Payloads.typeOfObjects(bytes)
+                .or(() -> TypeByValue.ofHttpRequest(text))
+                .map(MessageNaming::word)
+                .filter(found -> !found.isEmpty())
+                .orElse(byValue));
+    }
+
+    private static String word(String text) {
+        return Ascii.truncate(text, LENGTH_MAX, "").replaceAll("\\W", "_");
+    }
+
+    /** The text of a message, which its payload has only in a short form. */
+    static String contentOf(Payload payload) {
+        return Payloads.textOf(payload.bytes().toByteArray()).orElse(payload.text());
     }
 
     private static String limited(String type, Set<String> known) {

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.PythonCommand;
+import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Template;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
@@ -30,10 +31,12 @@ final class NodeProgram implements Program {
     private final NodeConnection process;
     private final SocketCalls sockets;
     private final ProgramOutput output;
+    private final List<StepListener> listeners;
     private List<String> unread = ImmutableList.of();
     private boolean hasRun;
 
-    NodeProgram(RunState run, ProgramNode node, Machine machine) throws IOException {
+    NodeProgram(RunState run, ProgramNode node, Machine machine, List<StepListener> listeners) throws IOException {
+        this.listeners = listeners;
         this.run = run;
         this.node = node;
         this.machine = machine;
@@ -55,6 +58,7 @@ final class NodeProgram implements Program {
                         String.valueOf(run.sinceFirstStart(node, machine).toNanos()))
                 .put("preemptive", node.config().switches().arePreemptive())
                 .put("switches", node.config().switches().lines())
+                .put("edition", node.config().edition().number())
                 .put("host", machine.host().name())
                 .put("buffers", machine.host().hasBuffers())
                 .put("ip", machine.host().ip())
@@ -173,12 +177,15 @@ final class NodeProgram implements Program {
     }
 
     private void endStep(boolean hasExited, long statusOrDeadline) {
+        output.readMessages();
         if (hasExited) {
             output.onExit((int) statusOrDeadline);
             machine.exit();
+            return;
         } else if (statusOrDeadline >= 0) {
             machine.wakeAt(Duration.ofNanos(statusOrDeadline));
         }
+        listeners.forEach(listener -> listener.onStep(machine.self(), statusOrDeadline >= 0));
     }
 
     private static String text(List<String> words, int index) {

@@ -81,7 +81,9 @@ final class Payloads {
     /** The content of a message as a text; empty if it is binary. */
     static Optional<String> textOf(byte[] bytes) {
         String raw = raw(bytes);
-        return text(raw).or(() -> pickle(raw)).or(() -> text(LENGTH.matcher(raw).replaceFirst("")));
+        return text(raw)
+                .or(() -> pickleIn(raw).map(Payloads::pickled))
+                .or(() -> text(LENGTH.matcher(raw).replaceFirst("")));
     }
 
     private static String raw(byte[] bytes) {
@@ -117,17 +119,22 @@ final class Payloads {
         return text.isEmpty() || isBinary ? Optional.empty() : Optional.of(text);
     }
 
-    private static Optional<String> pickle(String raw) {
+    /** The type of a pickle that has objects. */
+    static Optional<String> typeOfObjects(byte[] bytes) {
+        return pickleIn(raw(bytes)).flatMap(PickledObjects::typeOf);
+    }
+
+    private static Optional<String> pickleIn(String raw) {
         Matcher header = PICKLE.matcher(raw);
-        if (!header.find()) {
-            return Optional.empty();
-        }
-        String pickle = raw.substring(header.end());
+        return header.find() ? Optional.of(raw.substring(header.end())) : Optional.empty();
+    }
+
+    private static String pickled(String pickle) {
         try {
-            return Optional.of(PythonText.repr(
-                    PickleReader.read(PickleLimits.ofBytes(EXAMINED), pickle.getBytes(StandardCharsets.ISO_8859_1))));
+            return PythonText.repr(
+                    PickleReader.read(PickleLimits.ofBytes(EXAMINED), pickle.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (MalformedMessageException e) {
-            return Optional.of(texts(pickle));
+            return texts(pickle);
         }
     }
 

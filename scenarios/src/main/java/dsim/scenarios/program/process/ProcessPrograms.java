@@ -8,14 +8,18 @@ import dsim.fault.FaultReport;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Variation;
 import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
+import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,16 +49,27 @@ public final class ProcessPrograms implements Programs {
     private ProcessPrograms(Scenario scenario) {
         this.scenario = scenario;
         this.nodes = ProgramNode.all(scenario);
-        this.run = new RunState(scenario.seed(), nodes, MessageNaming.typesIn(scenario.faults()));
+        this.run = new RunState(
+                scenario.seed(),
+                nodes,
+                MessageNaming.typesIn(scenario.faults()),
+                new Traffic(nodes, Checker.isIn(scenario)));
     }
 
     @Override
-    public ImmutableMap<Address, Function<Machine, Program>> starters() {
-        return nodes.stream().collect(ImmutableMap.toImmutableMap(node -> Group.address(node.name()), this::starter));
+    public ImmutableMap<Address, Function<Machine, Program>> starters(List<StepListener> listeners) {
+        return nodes.stream()
+                .collect(ImmutableMap.toImmutableMap(
+                        node -> Group.address(node.name()), node -> starter(node, listeners)));
     }
 
-    private Function<Machine, Program> starter(ProgramNode node) {
-        Function<Machine, Program> factory = run.factory(node);
+    @Override
+    public TraceSink traffic() {
+        return run.traffic();
+    }
+
+    private Function<Machine, Program> starter(ProgramNode node, List<StepListener> listeners) {
+        Function<Machine, Program> factory = run.factory(node, listeners);
         return machine -> {
             host = Optional.of(machine.host());
             return factory.apply(machine);
@@ -62,7 +77,7 @@ public final class ProcessPrograms implements Programs {
     }
 
     @Override
-    public Optional<String> check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults) {
+    public Checker.Result check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults) {
         try {
             Map<String, Object> disks = new LinkedHashMap<>();
             for (ProgramNode node : nodes) {
@@ -74,7 +89,8 @@ public final class ProcessPrograms implements Programs {
                                 "cwd",
                                 node.launcher().cwd(node).toString()));
             }
-            return Services.CHECKERS.call(checker, run.newDirectory(), lines, faults, disks);
+            return Services.CHECKERS.call(
+                    checker, run.newDirectory(), lines, run.traffic().all(), faults, disks);
         } catch (IOException e) {
             throw new ProgramException("the checker " + checker.file() + " cannot be started: " + e.getMessage(), e);
         }
@@ -93,14 +109,22 @@ public final class ProcessPrograms implements Programs {
                     + (count > 1 ? " and " + (count - 1) + " more" : "")
                     + ", of which records have no hash: 'sweep' reuses no run, and 'replay' cannot name an edit");
         }
+        ProgramSettings.Edition edition = nodes.stream()
+                .map(node -> node.config().edition())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        int unmatched = edition.isAtLeast(ProgramSettings.Edition.THIRD)
+                ? run.idleRules().indispensable()
+                : idle.size();
         return new Findings(
                 warnings.build(),
                 ImmutableMap.copyOf(Maps.filterValues(
-                        ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, idle.size()), each -> each > 0)),
+                        ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, unmatched), each -> each > 0)),
                 Stream.of(Variation.values())
                         .filter(variation ->
                                 nodes.stream().noneMatch(node -> node.config().varies(variation)))
-                        .collect(ImmutableList.toImmutableList()));
+                        .collect(ImmutableList.toImmutableList()),
+                edition);
     }
 
     @Override

@@ -52,8 +52,14 @@ final class ProgramOutput {
                             : Numbers.grouped(CHARACTERS_MAX) + " characters")
                     + quotation());
         }
+        readMessages();
         machine.emit(file.isEmpty() ? new ProgramObservation.Printed(line) : new ProgramObservation.Logged(file, line));
-        watch.onLine(line);
+        watch.onLine(file, line);
+    }
+
+    /** Applies the rules to the messages since the last call. */
+    void readMessages() {
+        run.traffic().take(node.name(), watch::onMessage);
     }
 
     void onExit(int status) {

@@ -5,10 +5,12 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IdleRules;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.StepListener;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
@@ -36,6 +38,8 @@ public final class RunState implements AutoCloseable {
 
     private final Seed seed;
     private final ImmutableSet<String> typesInFaults;
+    private final ImmutableSet<String> wholeReaders;
+    private final Traffic traffic;
 
     /** One for each language. The first has the disks. */
     private final List<Path> directories = new ArrayList<>();
@@ -55,7 +59,12 @@ public final class RunState implements AutoCloseable {
      * @param typesInFaults the types of the single messages that faults name
      * @throws ProgramException if a program cannot be started
      */
-    RunState(Seed seed, List<ProgramNode> nodes, ImmutableSet<String> typesInFaults) {
+    RunState(Seed seed, List<ProgramNode> nodes, ImmutableSet<String> typesInFaults, Traffic traffic) {
+        this.traffic = traffic;
+        this.wholeReaders = nodes.stream()
+                .filter(node -> node.config().reads() == ProgramSettings.Reads.WHOLE)
+                .map(ProgramNode::name)
+                .collect(ImmutableSet.toImmutableSet());
         this.seed = seed;
         this.typesInFaults = typesInFaults;
         try {
@@ -76,11 +85,11 @@ public final class RunState implements AutoCloseable {
     }
 
     /** Starts the program of a node, at each start of the node. */
-    public Function<Machine, Program> factory(ProgramNode node) {
+    public Function<Machine, Program> factory(ProgramNode node, List<StepListener> listeners) {
         idleRules.add(node.group(), node.config());
         return machine -> {
             try {
-                return new NodeProgram(this, node, machine);
+                return new NodeProgram(this, node, machine, listeners);
             } catch (IOException e) {
                 throw new ProgramException("the program of " + node.name() + " cannot be started: " + e, e);
             }
@@ -100,8 +109,14 @@ public final class RunState implements AutoCloseable {
         return Files.createTempDirectory(directories.get(0), "checker-");
     }
 
-    ProgramSettings.Writes writes(ProgramNode node) {
-        return node.config().writes().in(seed);
+    /** How the writes of a node arrive at each other one. */
+    Function<Address, ProgramSettings.Writes> writes(ProgramNode node) {
+        ProgramSettings.Writes usual = node.config().writes().in(seed);
+        return receiver -> wholeReaders.contains(receiver.host()) ? ProgramSettings.Writes.WHOLE : usual;
+    }
+
+    Traffic traffic() {
+        return traffic;
     }
 
     MessageNaming naming(ProgramNode node) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /** Passes the socket calls of one process to its host, and the host's events back. See {@code endpoints.py}. */
 final class SocketCalls {
@@ -24,7 +25,7 @@ final class SocketCalls {
     private final Machine machine;
     private final Host untracedHost;
     private final NodeConnection process;
-    private final ProgramSettings.Writes writes;
+    private final Function<Address, ProgramSettings.Writes> writesTo;
     private final MessageNaming naming;
 
     /** The writes of this step that are to be merged, by socket. */
@@ -33,11 +34,15 @@ final class SocketCalls {
     private int messages;
     private long bytesSent;
 
-    SocketCalls(Machine machine, NodeConnection process, ProgramSettings.Writes writes, MessageNaming naming) {
+    SocketCalls(
+            Machine machine,
+            NodeConnection process,
+            Function<Address, ProgramSettings.Writes> writesTo,
+            MessageNaming naming) {
         this.machine = machine;
         this.untracedHost = machine.host();
         this.process = process;
-        this.writes = writes;
+        this.writesTo = writesTo;
         this.naming = naming;
     }
 
@@ -170,6 +175,7 @@ final class SocketCalls {
     }
 
     private void write(int socket, byte[] bytes) {
+        ProgramSettings.Writes writes = writesTo.apply(untracedHost.peerOf(socket));
         boolean isHttp =
                 writes == ProgramSettings.Writes.WHOLE && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
         if (isHttp || writes == ProgramSettings.Writes.MERGED) {

@@ -1,7 +1,9 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,20 +45,60 @@ final class TypeByValue {
             Pattern.compile("(?i)(?:node|peer|proc|process|server|client|[np])_?[0-9]+|localhost");
     private static final Pattern PROSE = Pattern.compile("\\p{L}+(?:[,.]? \\p{L}+){5}");
 
+    private static final Pattern HTTP_REQUEST = Pattern.compile("([A-Z]{3,7}) [^ ?]+(\\S*) HTTP/1");
+
     private record Field(String name, String value) {}
 
     private TypeByValue() {}
 
     static String of(String text) {
+        return ofField(text)
+                .or(() -> isMapping(text) ? ofFields(text) : ofWords(text))
+                .orElse(Payloads.UNNAMED);
+    }
+
+    static boolean isConstant(String word) {
+        return CONSTANT.matcher(word).matches();
+    }
+
+    /** A word in a field that is not for data. */
+    static Optional<String> ofValues(String text) {
+        return FIELD.matcher(text)
+                .results()
+                .filter(field -> !DATA_NAME.matcher(field.group(1)).matches())
+                .flatMap(field -> ofWords(Strings.nullToEmpty(field.group(2))).stream())
+                .findFirst();
+    }
+
+    /**
+     * The type of an HTTP request: that in its body or query, else the last word of its path. The method comes before it, except for
+     * POST, as in {@code GET_value}.
+     */
+    static Optional<String> ofHttpRequest(String text) {
+        Matcher request = HTTP_REQUEST.matcher(text);
+        if (!request.lookingAt()) {
+            return Optional.empty();
+        }
+        String method = request.group(1);
+        String body = Iterables.get(Splitter.on("\r\n\r\n").limit(2).split(text), 1, "");
+        return ofField(request.group(2) + " " + body)
+                .or(() -> Payloads.statedType(request.group()).map(word -> {
+                    if (word.equals(method)) { // the path has no word
+                        return body.isEmpty() ? method : of(body);
+                    }
+                    return method.equals("POST") ? word : method + "_" + word;
+                }));
+    }
+
+    /** The type that a field states. */
+    static Optional<String> ofField(String text) {
         return Payloads.statedType(text)
                 .or(() -> Payloads.firstMatch(TYPE_FIELD, text))
                 .or(() -> NUMBERED_TYPE
                         .matcher(text)
                         .results()
                         .findFirst()
-                        .map(found -> found.group(1) + "_" + found.group(2)))
-                .or(() -> isMapping(text) ? ofFields(text) : ofWords(text))
-                .orElse(Payloads.UNNAMED);
+                        .map(found -> found.group(1) + "_" + found.group(2)));
     }
 
     /** Whether the first word is the name of a field. */

@@ -1,12 +1,15 @@
 package dsim.scenarios.python.process;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
 import dsim.actor.Address;
+import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Message;
 import dsim.scenarios.program.process.Directories;
 import dsim.sim.socket.ProgramException;
 import java.io.File;
@@ -16,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Calls the function {@code check(run)} of a user's file, in an ordinary Python process. See {@code call_checker.py}. */
@@ -24,16 +26,19 @@ record CheckerProcess(Checker<?> checker, Path directory) {
 
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
-    private static final int OBJECTS = 1;
+
+    /** By the exit status of the script. Any other status means that the checker is broken. */
+    private static final ImmutableList<Status> RESULTS = ImmutableList.of(Status.PASS, Status.FAIL, Status.VACUOUS);
 
     /**
      * Calls the checker, and removes the directory.
      *
      * @param disks for each node, where its files and its working directory are
-     * @return its objection, if it has one
      * @throws ProgramException if it raises another exception than {@code AssertionError}, or does not end
      */
-    Optional<String> call(List<Checker.Line> lines, FaultReport faults, Map<String, Object> disks) throws IOException {
+    Checker.Result call(
+            List<Checker.Line> lines, List<Checker.Sent> messages, FaultReport faults, Map<String, Object> disks)
+            throws IOException {
         try {
             Files.write(
                     directory.resolve(SCRIPT),
@@ -41,24 +46,39 @@ record CheckerProcess(Checker<?> checker, Path directory) {
             Files.writeString(
                     directory.resolve("run.json"),
                     JsonPrinter.line(ImmutableMap.of(
-                            "lines", Lists.transform(lines, line -> List.of(line.atNanos(), line.node(), line.text())),
+                            "lines",
+                            Lists.transform(lines, line -> List.of(line.atNanos(), line.node(), line.text())),
+                            "messages",
+                            Lists.transform(messages, CheckerProcess::json),
                             "faults",
-                                    faults.lines().stream()
-                                            .filter(line -> line.armedAtNanos().isPresent())
-                                            .map(CheckerProcess::json)
-                                            .toList(),
-                            "nodes", disks)));
+                            faults.lines().stream()
+                                    .filter(line -> line.armedAtNanos().isPresent())
+                                    .map(CheckerProcess::json)
+                                    .toList(),
+                            "nodes",
+                            disks)));
             int status = execute();
             Path answer = directory.resolve("answer");
             if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");
-            } else if (status > OBJECTS) {
+            } else if (status >= RESULTS.size()) {
                 throw broken(Files.readString(answer));
             }
-            return status == OBJECTS ? Optional.of(Files.readString(answer)) : Optional.empty();
+            return new Checker.Result(RESULTS.get(status), Files.readString(answer));
         } finally {
             Directories.remove(directory);
         }
+    }
+
+    private static List<Object> json(Checker.Sent sent) {
+        Message message = sent.message();
+        return List.of(
+                sent.atNanos(),
+                sent.arrivedAtNanos().orElse(-1),
+                message.sender(),
+                message.receiver(),
+                message.type(),
+                message.content());
     }
 
     private static List<Object> json(FaultReport.Line fault) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import dsim.fault.FaultReport;
 import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.model.Start;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Language;
 import dsim.scenarios.program.PythonCommand;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 
 /** Starts Python programs as children of a fork server, and checkers as ordinary processes. */
@@ -68,9 +68,14 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
     }
 
     @Override
-    public Optional<String> call(
-            Checker<?> checker, Path directory, List<Checker.Line> lines, FaultReport faults, Map<String, Object> disks)
+    public Checker.Result call(
+            Checker<?> checker,
+            Path directory,
+            List<Checker.Line> lines,
+            List<Checker.Sent> messages,
+            FaultReport faults,
+            Map<String, Object> disks)
             throws IOException {
-        return new CheckerProcess(checker, directory).call(lines, faults, disks);
+        return new CheckerProcess(checker, directory).call(lines, messages, faults, disks);
     }
 }

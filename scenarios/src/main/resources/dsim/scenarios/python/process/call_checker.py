@@ -1,6 +1,6 @@
 """Calls `check(run)` of a user's file: `call_checker.py FILE`, with the run in `run.json` beside this script.
 
-It writes `answer` there, and exits with 0 if the function returns, 1 for an `AssertionError`, and 2 for any other.
+It writes `answer` there, and exits with one of the four statuses below.
 """
 
 from __future__ import annotations
@@ -11,9 +11,10 @@ import random
 import runpy
 import sys
 import traceback
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, NoReturn
 
 TEXT_MAX = 2000
+PASSED, FAILED, OPEN, BROKEN = range(4)
 
 
 class Line(NamedTuple):
@@ -22,6 +23,21 @@ class Line(NamedTuple):
     time: float
     node: str
     text: str
+
+
+class Message(NamedTuple):
+    """A message between two nodes. `arrived` is the time of its arrival, or None."""
+
+    time: float
+    arrived: float | None
+    sender: str
+    receiver: str
+    type: str
+    content: str
+
+
+class _Open(BaseException):
+    pass
 
 
 class Fault(NamedTuple):
@@ -36,12 +52,19 @@ class Fault(NamedTuple):
 class Run:
     def __init__(self, data: dict[str, Any]) -> None:
         self.lines = [Line(at / 1e9, node, text) for at, node, text in data["lines"]]
+        self.messages = [
+            Message(at / 1e9, None if arrived < 0 else arrived / 1e9, *rest) for at, arrived, *rest in data["messages"]
+        ]
         self.faults = [
             Fault(at / 1e9, None if lasting < 0 else (at + lasting) / 1e9, text, nodes)
             for at, lasting, text, nodes in data["faults"]
         ]
         self.nodes = list(data["nodes"])
         self._places: dict[str, dict[str, str]] = data["nodes"]
+
+    def leave_open(self, reason: str) -> NoReturn:
+        """Ends the check without a verdict."""
+        raise _Open(reason)
 
     def files(self, node: str) -> dict[str, str]:
         """The text of each file that a node has written, by its path from the node's working directory."""
@@ -81,15 +104,17 @@ def _call(file: str, run: Run) -> tuple[int, str]:
     try:
         check = runpy.run_path(os.path.abspath(file), run_name="checker").get("check")
         if not callable(check):
-            return 2, "has no function check(run)"
+            return BROKEN, "has no function check(run)"
         if check(run) is False:
-            return 2, "returned False: to object, raise an AssertionError, as in `assert CONDITION, 'why'`"
+            return BROKEN, "returned False: to object, raise an AssertionError, as in `assert CONDITION, 'why'`"
     except AssertionError as error:
-        return 1, str(error) or ": ".join(_place(error))
+        return FAILED, str(error) or ": ".join(_place(error))
+    except _Open as reason:
+        return OPEN, str(reason)
     except BaseException as error:
         where = _place(error)[0]
-        return 2, f"raised {type(error).__name__}: {error}" + (where and f" at {where}")
-    return 0, ""
+        return BROKEN, f"raised {type(error).__name__}: {error}" + (where and f" at {where}")
+    return PASSED, ""
 
 
 def main() -> None:

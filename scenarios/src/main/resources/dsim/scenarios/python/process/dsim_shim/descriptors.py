@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import fcntl
 import os
+import resource
 import socket
 import stat
 import struct
@@ -20,6 +21,9 @@ from . import channel, endpoints, locks, names, originals, reports, sockets, ter
 from .patching import replace
 
 SIOCGIFADDR = 0x8915
+
+SOFT_LIMIT, HARD_LIMIT = 1024, 524_288
+"""The limits of descriptors that most distributions of Linux set."""
 
 _LOCKING = {
     getattr(fcntl, command): getattr(fcntl, command.removesuffix("W"))
@@ -196,3 +200,21 @@ def start() -> None:
     _divert(os, "dup", lambda descriptor: endpoints.lookup(descriptor).open(), lambda file: _on_copy(file, dup(file)))
     _divert(os, "fstat", _fstat)
     _divert(os, "sendfile", _sendfile)
+
+
+def start_limit() -> None:
+    get_real, set_real = resource.getrlimit, resource.setrlimit
+
+    def getrlimit(kind: int) -> Any:
+        return (endpoints.limit, HARD_LIMIT) if kind == resource.RLIMIT_NOFILE else get_real(kind)
+
+    def setrlimit(kind: int, limits: tuple[int, int]) -> None:
+        if kind != resource.RLIMIT_NOFILE:
+            set_real(kind, limits)
+        elif 0 <= limits[0] <= HARD_LIMIT:
+            endpoints.limit = limits[0]
+        else:
+            raise ValueError("not allowed to raise maximum limit")
+
+    endpoints.limit = SOFT_LIMIT
+    replace(resource, getrlimit=getrlimit, setrlimit=setrlimit)

@@ -40,6 +40,9 @@ descriptors: dict[int, Endpoint] = {}
 inheritable: set[int] = set()
 """It has no effect, since no other program is started."""
 
+limit: int | None = None
+"""The soft limit of descriptors. The three standard streams count, and other files do not."""
+
 in_use: list[Endpoint] = []
 """The sockets on which calls of this process wait."""
 
@@ -51,6 +54,11 @@ _last_number = 0
 
 def error(number: int) -> OSError:
     return OSError(number, os.strerror(number))
+
+
+def require_descriptor() -> None:
+    if limit is not None and len(descriptors) + 3 >= limit:
+        raise error(errno.EMFILE)
 
 
 class Endpoint:
@@ -93,6 +101,7 @@ class Endpoint:
 
     def open(self) -> int:
         """Takes the lowest free descriptor."""
+        require_descriptor()
         descriptor = next(each for each in itertools.count(FIRST_DESCRIPTOR) if each not in descriptors)
         descriptors[descriptor] = _open[self.serial] = self
         inheritable.discard(descriptor)

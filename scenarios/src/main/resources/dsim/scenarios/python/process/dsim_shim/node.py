@@ -17,6 +17,7 @@ from . import (
     channel,
     clock,
     confinement,
+    console,
     databases,
     descriptors,
     disk,
@@ -39,6 +40,7 @@ from . import (
 from .patching import replace
 
 FILE_BYTES_MAX = 1 << 30
+CURRENT_EDITION = 3
 
 
 def _await_step() -> None:
@@ -86,10 +88,14 @@ def _prepare(setup: dict[str, Any]) -> None:
     scheduler.start(int(setup["seed"]), processes.idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
-    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"])
+    is_current = setup["edition"] >= CURRENT_EDITION
+    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=is_current)
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()
+    if is_current:
+        console.start()
+        descriptors.start_limit()
 
 
 def _run_main(setup: dict[str, Any]) -> int:

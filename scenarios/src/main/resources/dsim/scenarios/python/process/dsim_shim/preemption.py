@@ -2,8 +2,8 @@
 
 A place is one where CPython may give up the GIL: the start of a function, a round of a loop, the end of a call or of a
 `with` block, and in 3.9 also the middle of an assignment. The seed arms a share of the places. Computing takes no
-virtual time, so threads are seldom ready together: a thread that is stopped stalls until another has run, or for a
-short time. The stalls of a process have a budget, so that they do not make its timeouts expire.
+virtual time, so threads are seldom ready together: a thread that is stopped stalls until others have run once or
+many times, or for a short time. The stalls of a process have a budget, so that they do not make its timeouts expire.
 """
 
 from __future__ import annotations
@@ -31,11 +31,15 @@ LONGEST_STALL = 100 * scheduler.MILLISECOND
 REFILL = 0.2
 """The share of the passing time that returns to the budget."""
 
+TURNS = (1, 1, 1, 4, 16, 1000)
+"""How often other threads may run during a stall. With many turns, a message makes several hops meanwhile."""
+
 is_on = False
 
 _HOOK = "__dsim_switch__"
 _seed = 0
 _share = 0.0
+_stays_away = False
 _lines: frozenset[str] = frozenset()
 _budget = float(LONGEST_STALL)
 _refilled_at = 0
@@ -128,17 +132,18 @@ def _stall(place: _Place) -> None:
     if longest <= _budget:
         channel.send("preempted", reports.portable(place.line))
         _budget -= longest
-        scheduler.wait(lambda: scheduler.switches != switches, longest / 1e9)
+        turns = TURNS[int(place.draws.random() * len(TURNS))] if _stays_away else 1
+        scheduler.wait(lambda: scheduler.switches - switches >= turns, longest / 1e9)
         _budget += max(0, longest - (scheduler.now - began))
     elif any(task is not scheduler.current and task.is_ready() for task in scheduler.tasks):
         channel.send("preempted", reports.portable(place.line))
         scheduler.let_others_run()
 
 
-def start(seed: int, lines: list[str], *, is_preemptive: bool) -> None:
+def start(seed: int, lines: list[str], *, is_preemptive: bool, stays_away: bool) -> None:
     """With lines, only the armed places on them stop a thread."""
-    global is_on, _seed, _share, _lines
-    is_on, _seed, _lines = is_preemptive, seed, frozenset(lines)
+    global is_on, _seed, _share, _lines, _stays_away
+    is_on, _seed, _lines, _stays_away = is_preemptive, seed, frozenset(lines), stays_away
     _share = SHARES[seed % len(SHARES)]
     if is_on:
         vars(builtins)[_HOOK] = _visit

@@ -219,6 +219,7 @@ class Socket:
         def take() -> tuple[int, object]:
             if not endpoint.is_listening:
                 raise error(errno.EOPNOTSUPP if endpoint.kind == SOCK_DGRAM else errno.EINVAL)
+            endpoints.require_descriptor()
             accepted = endpoint.backlog.popleft()
             return accepted.open(), accepted.remote and names.present(accepted.remote, accepted.family)
 

@@ -1,0 +1,127 @@
+package dsim.scenarios.cli;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.IoErrors;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ClassList;
+import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ProgramPaths;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.grade.StudentFiles;
+import dsim.scenarios.grade.Submission;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.yaml.Tree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the scenario of {@code grade} for the folder of each student. */
+final class StudentFolders {
+
+    private final Console console;
+    private final String file;
+    private final Overrides overrides;
+    private final ClassList list;
+    private final ScenarioSource source;
+
+    StudentFolders(Console console, String file, Overrides overrides, ClassList list) {
+        if (!Files.isRegularFile(console.directory().resolve(file))) {
+            throw new UsageException(
+                    "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");
+        }
+        this.console = console;
+        this.file = file;
+        this.overrides = overrides;
+        this.list = list;
+        this.source = new ScenarioSource(console);
+    }
+
+    /** A student has the name of the folder; where two have the same, all have its path. */
+    List<Submission> students(List<Path> given) {
+        List<Path> folders =
+                given.stream().map(StudentFolders::normalized).distinct().toList();
+        List<Path> all = folders.size() == 1 ? studentsIn(folders.get(0)) : folders;
+        boolean haveOwnNames = all.stream().map(Path::getFileName).distinct().count() == all.size();
+        List<Submission> students = all.stream()
+                .map(folder -> read(String.valueOf(haveOwnNames ? folder.getFileName() : folder), folder))
+                .toList();
+        Set<String> unknown = new LinkedHashSet<>(list.values().keySet());
+        students.forEach(student -> unknown.remove(student.student()));
+        if (!unknown.isEmpty()) {
+            console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
+        }
+        return students;
+    }
+
+    Submission reference(Path folder) {
+        return read("", normalized(folder));
+    }
+
+    private static Path normalized(Path folder) {
+        return folder.normalize().toString().isEmpty() ? Path.of(".") : folder.normalize();
+    }
+
+    /** A folder is the class if it lacks the programs, and a folder in it has them or is in the class list. */
+    private List<Path> studentsIn(Path folder) {
+        Path real = console.directory().resolve(folder);
+        if (!Files.isDirectory(real)
+                || read(String.valueOf(folder.getFileName()), folder).lack().isEmpty()) {
+            return List.of(folder);
+        }
+        try (Stream<Path> entries = Files.list(real)) {
+            List<String> names = entries.filter(Files::isDirectory)
+                    .map(entry -> String.valueOf(entry.getFileName()))
+                    .filter(name -> !name.matches("\\..*|__\\w+|dsim-(runs|sweeps)"))
+                    .sorted()
+                    .toList();
+            boolean isClass = names.stream()
+                    .anyMatch(name -> list.values().containsKey(name)
+                            || read(name, normalized(folder.resolve(name)))
+                                    .lack()
+                                    .isEmpty());
+            return isClass ? Lists.transform(names, name -> normalized(folder.resolve(name))) : List.of(folder);
+        } catch (IOException e) {
+            throw new UsageException("'" + folder + "' cannot be read: " + IoErrors.of(e));
+        }
+    }
+
+    private Submission read(String student, Path path) {
+        String folder = path.toString();
+        if (!Files.exists(console.directory().resolve(folder))) {
+            throw new UsageException("no such folder: '" + folder + "'");
+        }
+        Overrides own = overrides;
+        for (String value : list.values().get(student)) {
+            own = own.withSet(value);
+        }
+        StudentFiles loader = new StudentFiles(console.directory(), folder);
+        ParseResult reading = new ScenarioReader(console.algorithms())
+                .read(file, loader, own, tree -> ProgramPaths.withFolder(tree, folder));
+        if (reading.scenario().isEmpty() && list.values().containsKey(student)) {
+            console.report("with the values that the class list gives " + student + ":");
+        }
+        Scenario scenario = source.valid(reading).orThrow();
+        if (!scenario.hasPrograms()) {
+            throw new UsageException(
+                    "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");
+        }
+        ScenarioDraft draft = reading.draft().orElseThrow();
+        ImmutableSet<String> teachers = scenario.groups().stream()
+                .filter(Group::runsPrograms)
+                .map(Group::name)
+                .filter(group -> !(draft.get("nodes", group, "folder").orElseThrow() instanceof Tree.Leaf leaf
+                        && leaf.text().equals(folder)))
+                .collect(ImmutableSet.toImmutableSet());
+        return new Submission(student, folder, draft, teachers, loader.lack());
+    }
+}

@@ -1,0 +1,81 @@
+package dsim.scenarios.grade;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
+final class Incidents implements TraceSink {
+
+    /** Exceptions that neither the command line nor the machine can have caused. */
+    private static final Pattern DEFECT = Pattern.compile(
+            "(?:Syntax|Indentation|Tab|Name|UnboundLocal|Attribute|ZeroDivision)Error|(?:java\\.lang\\.)?NullPointerException");
+
+    private static final int QUOTED = 160;
+
+    private final ImmutableSet<Address> ofTeacher;
+    private final Map<Address, Long> startedAtNanos = new HashMap<>();
+    private final Map<Address, ProgramObservation> lastWords = new HashMap<>();
+    private final Map<GradedRun.Note, String> first = new EnumMap<>(GradedRun.Note.class);
+
+    Incidents(ImmutableSet<Address> ofTeacher) {
+        this.ofTeacher = ofTeacher;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        Address node = event.node();
+        if (event.kind() == TraceEvent.Kind.START) {
+            startedAtNanos.putIfAbsent(node, event.timeNanos());
+            lastWords.remove(node);
+        } else if (event.subject() instanceof ProgramObservation.Raised raised) {
+            lastWords.put(node, raised);
+            if (ofTeacher.contains(node)) {
+                first.putIfAbsent(GradedRun.Note.TEACHER, node.host() + " raised " + raised);
+            }
+        } else if (event.subject() instanceof ProgramObservation.Printed printed) {
+            lastWords.put(node, printed);
+        } else if (event.subject() instanceof ProgramObservation.Exited exited && exited.status() != 0) {
+            first.putIfAbsent(
+                    kindOfExit(node, event.timeNanos()),
+                    node.host() + " exited with status " + exited.status() + lastWords(node));
+        }
+    }
+
+    private GradedRun.Note kindOfExit(Address node, long atNanos) {
+        if (ofTeacher.contains(node)) {
+            return GradedRun.Note.TEACHER;
+        } else if (startedAtNanos.getOrDefault(node, -1L) != atNanos) {
+            return GradedRun.Note.GAVE_UP;
+        }
+        return lastWords.get(node) instanceof ProgramObservation.Raised raised
+                        && DEFECT.matcher(raised.exception()).lookingAt()
+                ? GradedRun.Note.BROKEN
+                : GradedRun.Note.NOT_STARTED;
+    }
+
+    private String lastWords(Address node) {
+        ProgramObservation words = lastWords.get(node);
+        return words instanceof ProgramObservation.Printed printed
+                ? " after the line '" + Ascii.truncate(printed.line(), QUOTED, "...") + "'"
+                : words == null ? "" : " after " + words;
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
+
+    /** The first incident of each kind. */
+    ImmutableMap<GradedRun.Note, String> first() {
+        return ImmutableMap.copyOf(first);
+    }
+}

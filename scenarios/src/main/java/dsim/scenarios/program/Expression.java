@@ -1,0 +1,144 @@
+package dsim.scenarios.program;
+
+import com.google.common.base.Strings;
+import com.google.common.base.Suppliers;
+import dsim.document.Numbers;
+import dsim.sim.socket.ProgramException;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A regular expression whose search ends soon. Java's matcher defines the syntax and is tried first, with a budget. Where it runs
+ * out of steps or stack, RE2/J takes over, which needs linear time but lacks back references and lookaround.
+ */
+final class Expression {
+
+    /** How often Java's matcher may read each character of a text, on average, if RE2/J can take over. */
+    private static final int READS_PER_CHARACTER = 50;
+
+    /** How many characters it may read if RE2/J cannot. That suffices for quadratic time on the longest line. */
+    private static final int READS_MAX = 20_000_000;
+
+    private final Pattern pattern;
+    private final Supplier<Optional<com.google.re2j.Pattern>> linear = Suppliers.memoize(this::compileLinear);
+
+    private final Supplier<Expression> ignoringCase = Suppliers.memoize(this::compileIgnoringCase);
+
+    Expression(Pattern pattern) {
+        this.pattern = pattern;
+    }
+
+    Expression ignoringCase() {
+        return ignoringCase.get();
+    }
+
+    private Expression compileIgnoringCase() {
+        return new Expression(Pattern.compile("(?i)" + pattern.pattern()));
+    }
+
+    int groups() {
+        return pattern.matcher("").groupCount();
+    }
+
+    /**
+     * The groups of the first match by their numbers.
+     *
+     * @param isWhole whether the whole text has to match
+     * @throws ProgramException if neither matcher can tell
+     */
+    Optional<IntFunction<String>> match(String text, boolean isWhole) {
+        try {
+            return backtrack(text, isWhole, READS_PER_CHARACTER * (text.length() + 1));
+        } catch (OutOfBudget | StackOverflowError first) {
+            return linear.get().isPresent()
+                    ? groups(linear.get().get().matcher(text), isWhole)
+                    : lastResort(text, isWhole);
+        }
+    }
+
+    private Optional<IntFunction<String>> lastResort(String text, boolean isWhole) {
+        try {
+            return backtrack(text, isWhole, READS_MAX);
+        } catch (OutOfBudget | StackOverflowError e) {
+            throw new ProgramException(
+                    "the pattern '" + pattern + "' needs too many steps for a text of "
+                            + Numbers.counted(text.length(), "character")
+                            + ": write it without back references, lookaround and possessive quantifiers",
+                    e);
+        }
+    }
+
+    private Optional<IntFunction<String>> backtrack(String text, boolean isWhole, int budget) {
+        Matcher found = pattern.matcher(new Metered(text, budget));
+        return (isWhole ? found.matches() : found.find())
+                ? Optional.of(number -> Strings.nullToEmpty(found.group(number)))
+                : Optional.empty();
+    }
+
+    private static Optional<IntFunction<String>> groups(com.google.re2j.Matcher found, boolean isWhole) {
+        return (isWhole ? found.matches() : found.find())
+                ? Optional.of(number -> Strings.nullToEmpty(found.group(number)))
+                : Optional.empty();
+    }
+
+    /** Empty also for what RE2/J would read otherwise: nested classes, their intersection, and {@code \v}. */
+    private Optional<com.google.re2j.Pattern> compileLinear() {
+        if (Pattern.compile("&&|\\\\v|(?<!\\\\)\\[(?:\\\\.|[^\\\\\\]])*?\\[")
+                .matcher(pattern.pattern())
+                .find()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(com.google.re2j.Pattern.compile(pattern.pattern()));
+        } catch (com.google.re2j.PatternSyntaxException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static final class OutOfBudget extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        OutOfBudget() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** A text that can be read only so often. */
+    private static final class Metered implements CharSequence {
+
+        private final String text;
+        private int budget;
+
+        Metered(String text, int budget) {
+            this.text = text;
+            this.budget = budget;
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (--budget < 0) {
+                throw new OutOfBudget();
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

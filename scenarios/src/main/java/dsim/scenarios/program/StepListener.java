@@ -1,0 +1,15 @@
+package dsim.scenarios.program;
+
+import dsim.actor.Address;
+import dsim.trace.TraceSink;
+
+/** A listener of a run that also follows the steps of programs. A program that only sleeps and computes causes no trace event. */
+public interface StepListener extends TraceSink {
+
+    /**
+     * Called when all threads of a program wait. It may stop the run, as at an event.
+     *
+     * @param hasDeadline whether one of them continues at some time by itself
+     */
+    void onStep(Address node, boolean hasDeadline);
+}

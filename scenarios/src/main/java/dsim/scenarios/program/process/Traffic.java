@@ -1,0 +1,90 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Message;
+import dsim.scenarios.program.WatchRule;
+import dsim.trace.MessageTypes;
+import dsim.trace.Payload;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+
+/**
+ * The messages of a run that rules or checkers read. A sink must not cause events, so the messages of a node wait here until its
+ * program takes them, within the same step.
+ */
+final class Traffic implements TraceSink {
+
+    private static final ImmutableSet<TraceEvent.Kind> KINDS =
+            Sets.immutableEnumSet(TraceEvent.Kind.SEND, TraceEvent.Kind.DELIVER);
+
+    private record Unread(WatchRule.Source source, Message message) {}
+
+    private final Map<String, Deque<Unread>> unread = new HashMap<>();
+    private final boolean keepsAll;
+    private final Map<Long, Checker.Sent> all = new LinkedHashMap<>();
+
+    Traffic(List<ProgramNode> nodes, boolean keepsAll) {
+        this.keepsAll = keepsAll;
+        for (ProgramNode node : nodes) {
+            if (node.config().watch().stream().anyMatch(rule -> rule.source() != WatchRule.Source.LINE)) {
+                unread.put(node.name(), new ArrayDeque<>());
+            }
+        }
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        boolean isSent = event.kind() == TraceEvent.Kind.SEND;
+        if (!KINDS.contains(event.kind())) {
+            return;
+        }
+        Deque<Unread> ofNode = unread.get(event.node().host());
+        if (ofNode != null) {
+            ofNode.add(new Unread(isSent ? WatchRule.Source.SENDS : WatchRule.Source.RECEIVES, message(event, isSent)));
+        }
+        if (keepsAll && isSent) {
+            all.put(event.message(), new Checker.Sent(event.timeNanos(), OptionalLong.empty(), message(event, true)));
+        } else if (keepsAll) {
+            all.computeIfPresent(event.message(), (id, sent) -> sent.arrivedAt(event.timeNanos()));
+        }
+    }
+
+    private static Message message(TraceEvent event, boolean isSent) {
+        Object subject = event.subject();
+        return new Message(
+                (isSent ? event.node() : event.peer()).host(),
+                (isSent ? event.peer() : event.node()).host(),
+                MessageTypes.nameOf(subject),
+                subject instanceof Payload payload ? MessageNaming.contentOf(payload) : subject.toString());
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return KINDS;
+    }
+
+    /** Passes on the messages that a node has sent or received since the last call. */
+    void take(String node, BiConsumer<WatchRule.Source, Message> reader) {
+        Deque<Unread> ofNode = unread.get(node);
+        while (ofNode != null && !ofNode.isEmpty()) {
+            Unread next = ofNode.remove();
+            reader.accept(next.source, next.message);
+        }
+    }
+
+    /** All messages in the order in which they were sent, if they are kept. */
+    ImmutableList<Checker.Sent> all() {
+        return ImmutableList.copyOf(all.values());
+    }
+}
