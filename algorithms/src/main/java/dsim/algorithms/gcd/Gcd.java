@@ -120,7 +120,9 @@ public final class Gcd implements AlgorithmProvider {
                 .assumes("the GCD does not restart while members join: it forgets the earlier ones")
                 .example("nodes: {gcd: {run: gcd}, p: {run: gcd-bully, count: 7}}")
                 .with(ElectionDescription.of(GcdBullyConfig::handoverWithin, GroupMessage.COUNTED, GroupMessage.OTHERS))
-                .transport(config -> GroupTransport.peer(config.format()))
+                .transport(config -> config.format().dialect() == Dialect.ANY
+                        ? new Imitation(config.format())
+                        : GroupTransport.peer(config.format()))
                 .deadlines(config ->
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))
                 .observedTheory(GcdTheory::of)

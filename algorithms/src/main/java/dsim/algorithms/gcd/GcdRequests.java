@@ -35,7 +35,7 @@ final class GcdRequests {
         if (!isLabOne) {
             return join(request, rules);
         }
-        return request.equals(Pickled.of(rules.format().join()))
+        return rules.format().isJoin(request)
                 ? new ListRequest()
                 : refusal("Unexpected message: " + PythonText.str(request));
     }
@@ -44,7 +44,7 @@ final class GcdRequests {
         Optional<ImmutableList<Pickled>> message = unpacked(request);
         if (message.isEmpty()) {
             return refusal("Malformed message");
-        } else if (!message.get().get(0).equals(Pickled.of(rules.format().join()))) {
+        } else if (!rules.format().isJoin(message.get().get(0))) {
             return refusal("Unexpected message: " + PythonText.str(message.get().get(0)));
         }
         Optional<ImmutableList<Pickled>> data = unpacked(message.get().get(1));

@@ -30,6 +30,8 @@ import dsim.codec.OversizeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Encodes and decodes one connection. A received message is the answer to the last message sent; before anything was sent, it is a
@@ -46,7 +48,8 @@ final class GroupCodec implements Codec<GroupMessage> {
     private static final byte PROTOCOL = (byte) 0x80;
 
     private final GroupTransport transport;
-    private final MessageFormat format;
+    private final Supplier<MessageFormat> currentFormat;
+    private final BiConsumer<Pickled, GroupMessage> onRead;
     private final Address self;
     private PickleReader reader;
     private Optional<GroupMessage> asked = Optional.empty();
@@ -54,10 +57,24 @@ final class GroupCodec implements Codec<GroupMessage> {
     private boolean isText;
 
     GroupCodec(GroupTransport transport, Address self) {
+        this(transport, self, transport::format, (value, message) -> {});
+    }
+
+    /** A codec whose format may change with what is read. */
+    GroupCodec(
+            GroupTransport transport,
+            Address self,
+            Supplier<MessageFormat> currentFormat,
+            BiConsumer<Pickled, GroupMessage> onRead) {
         this.transport = transport;
-        this.format = transport.format();
+        this.currentFormat = currentFormat;
+        this.onRead = onRead;
         this.self = self;
         this.reader = new PickleReader(limits());
+    }
+
+    private MessageFormat format() {
+        return currentFormat.get();
     }
 
     private PickleLimits limits() {
@@ -73,7 +90,7 @@ final class GroupCodec implements Codec<GroupMessage> {
         if (message instanceof Reply sentence && !sentence.isPickled()) {
             out.putBytes(sentence.text().getBytes(StandardCharsets.UTF_8));
         } else {
-            PickleWriter.write(value(message), format.pickle(), out);
+            PickleWriter.write(value(message), format().pickle(), out);
         }
         int size = out.length() - start;
         if (size > transport.frameLimit()) {
@@ -86,10 +103,10 @@ final class GroupCodec implements Codec<GroupMessage> {
 
     private Pickled value(GroupMessage message) {
         if (message instanceof ListRequest) {
-            return Pickled.of(format.join());
+            return Pickled.of(format().join());
         } else if (message instanceof Join join) {
             return message(
-                    format.join(), Pickled.tuple(GroupValues.id(join.id()), GroupValues.address(join.listener())));
+                    format().join(), Pickled.tuple(GroupValues.id(join.id()), GroupValues.address(join.listener())));
         } else if (message instanceof Addresses addresses) {
             return GroupValues.addresses(addresses.members());
         } else if (message instanceof Members members) {
@@ -97,7 +114,7 @@ final class GroupCodec implements Codec<GroupMessage> {
         } else if (message instanceof Reply sentence) {
             return Pickled.of(sentence.text());
         } else if (message instanceof Hello) {
-            return Pickled.of(format.hello());
+            return Pickled.of(format().hello());
         } else if (message instanceof Greeting greeting) {
             return message("OK", Pickled.of(greeting.text()));
         } else if (message instanceof Election election) {
@@ -107,9 +124,9 @@ final class GroupCodec implements Codec<GroupMessage> {
         } else if (message instanceof Coordinator coordinator) {
             return coordinator(coordinator);
         } else if (message instanceof Probe) {
-            return message(format.probe(), Pickled.none());
+            return message(format().probe(), Pickled.none());
         } else if (message instanceof ProbeAnswer) {
-            return Pickled.of(format.ok());
+            return Pickled.of(format().ok());
         }
         throw new IllegalArgumentException("never sent: " + message);
     }
@@ -123,9 +140,9 @@ final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled election(Election election) {
-        String verb = format.election();
+        String verb = format().election();
         Pickled members = GroupValues.members(election.members());
-        return switch (format.asking(election.shape())) {
+        return switch (format().asking(election.shape())) {
             case MEMBERS -> message(verb, members);
             case WRAPPED -> message(verb, Pickled.tuple(id(election.from()), members));
             case TRIPLE -> Pickled.tuple(Pickled.of(verb), id(election.from()), members);
@@ -136,8 +153,8 @@ final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled ok(Ok ok) {
-        String verb = format.ok();
-        return switch (format.answering(ok.shape())) {
+        String verb = format().ok();
+        return switch (format().answering(ok.shape())) {
             case TEXT -> Pickled.of(verb);
             case MEMBERS -> message(verb, GroupValues.members(ok.members()));
             case NOTHING -> message(verb, Pickled.none());
@@ -147,11 +164,11 @@ final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled coordinator(Coordinator coordinator) {
-        String verb = format.coordinator();
+        String verb = format().coordinator();
         Pickled leader = id(coordinator.leader());
         Pickled members = GroupValues.members(coordinator.members());
         Address address = coordinator.leader().map(coordinator.members()::get).orElse(self);
-        return switch (format.announcing(coordinator.shape())) {
+        return switch (format().announcing(coordinator.shape())) {
             case MEMBERS -> message(verb, members);
             case IDENTITY -> message(verb, leader);
             case LEADER ->
@@ -182,9 +199,12 @@ final class GroupCodec implements Codec<GroupMessage> {
         int start = in.position();
         try {
             Optional<Pickled> value = reader.read(in);
-            return value.isPresent()
-                    ? decoded(message(value.get()))
-                    : isBareText(in) ? decoded(invalidPickle(in)) : Optional.empty();
+            if (value.isEmpty()) {
+                return isBareText(in) ? decoded(invalidPickle(in)) : Optional.empty();
+            }
+            GroupMessage message = message(value.get());
+            onRead.accept(value.get(), message);
+            return decoded(message);
         } catch (MalformedMessageException malformed) {
             in.position(start);
             reader = new PickleReader(limits());
@@ -210,10 +230,10 @@ final class GroupCodec implements Codec<GroupMessage> {
         return switch (transport.listener()) {
             case GCD -> GcdRequests.read(value, transport.rules().orElseThrow());
             case MEMBER ->
-                value.equals(Pickled.of(format.hello()))
+                value.equals(Pickled.of(format().hello()))
                         ? new Hello()
                         : new InvalidRequest(new Reply("Unexpected message: " + PythonText.str(value), true));
-            case PEER -> PeerMessages.question(value, format);
+            case PEER -> PeerMessages.question(value, format());
         };
     }
 
@@ -226,7 +246,7 @@ final class GroupCodec implements Codec<GroupMessage> {
                 return new Members(members);
             }
         } else if (question instanceof Election || question instanceof Probe) {
-            Optional<Ok> ok = PeerMessages.ok(value, format);
+            Optional<Ok> ok = PeerMessages.ok(value, format());
             if (ok.isPresent()) {
                 return question instanceof Probe ? new ProbeAnswer() : ok.get();
             }

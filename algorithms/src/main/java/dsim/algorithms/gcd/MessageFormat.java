@@ -2,7 +2,9 @@ package dsim.algorithms.gcd;
 
 import dsim.algorithm.Param;
 import dsim.algorithms.gcd.DialectOverrides.Verb;
+import dsim.algorithms.pickle.Pickled;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Verbs and shapes of the messages that a node sends. It understands those of all dialects. */
 public record MessageFormat(
@@ -21,6 +23,13 @@ public record MessageFormat(
 
     String join() {
         return overrides.joinVerb().map(Verb::text).orElse(dialect.join);
+    }
+
+    /** Whether a GCD accepts this as the verb of a request. */
+    boolean isJoin(Pickled verb) {
+        return verb.equals(Pickled.of(join()))
+                || dialect == Dialect.ANY
+                        && Stream.of(Dialect.values()).anyMatch(term -> verb.equals(Pickled.of(term.join)));
     }
 
     String hello() {

@@ -84,6 +84,20 @@ final class PeerMessages {
         return parts(value).filter(parts -> parts.hasVerb(OK, format.ok())).map(PeerMessages::ok);
     }
 
+    static Optional<String> verb(Pickled value) {
+        return parts(value).map(Parts::verb);
+    }
+
+    /** The shape of an answer to an election. */
+    static Optional<Answering> answering(Pickled value) {
+        return parts(value).map(parts -> switch (asking(parts)) {
+            case BARE -> value instanceof Text ? Answering.TEXT : Answering.NOTHING;
+            case IDENTITY, TRIPLE -> Answering.IDENTITY;
+            case WRAPPED -> Answering.WRAPPED;
+            case MEMBERS, ADDRESSED -> Answering.MEMBERS;
+        });
+    }
+
     /** Splits {@code 'V'}, {@code ('V',)}, {@code ('V', data)}, {@code ('V', id, data)} and {@code (('V', data), (id, id))}. */
     private static Optional<Parts> parts(Pickled value) {
         if (value instanceof Text text) {

@@ -10,6 +10,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.yaml.Suggestions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,6 +23,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class NewPythonCommand implements Callable<Integer> {
 
+    /** The example for teachers. It has no defect, and lists its scenario itself. */
+    private static final String ASSIGNMENT = "assignment";
+
     private static final ImmutableListMultimap<String, String> PROGRAMS =
             ImmutableListMultimap.<String, String>builder()
                     .putAll("bully", "gcd.py", "bully.py")
@@ -29,6 +33,15 @@ final class NewPythonCommand implements Callable<Integer> {
                     .put("subscriber", "subscriber.py")
                     .put("mutex", "mutex.py")
                     .putAll("store", "replica.py", "client.py")
+                    .putAll(
+                            ASSIGNMENT,
+                            "README.md",
+                            "students.md",
+                            "lab.yaml",
+                            "duties.py",
+                            "class.csv",
+                            "skeleton/lab2.py",
+                            "reference/lab2.py")
                     .build();
     private static final ImmutableList<String> SCENARIOS = ImmutableList.of("lab.yaml", "chaos.yaml");
 
@@ -40,7 +53,7 @@ final class NewPythonCommand implements Callable<Integer> {
     @Option(
             names = "--example",
             paramLabel = "LAB",
-            description = "bully, berkeley, subscriber, mutex or store (default: bully).")
+            description = "bully, berkeley, subscriber, mutex, store, or for teachers assignment (default: bully).")
     private String example = "bully";
 
     NewPythonCommand(Console console) {
@@ -54,13 +67,28 @@ final class NewPythonCommand implements Callable<Integer> {
                     "unknown example '" + example + "'. " + Suggestions.hint(example, PROGRAMS.keySet()));
         }
         new NewDirectory(console, name).create(lab -> {
-            for (String file : Iterables.concat(PROGRAMS.get(example), SCENARIOS)) {
+            for (String file :
+                    Iterables.concat(PROGRAMS.get(example), example.equals(ASSIGNMENT) ? List.of() : SCENARIOS)) {
+                Files.createDirectories(lab.resolve(file).resolveSibling(""));
                 Files.write(
                         lab.resolve(file),
                         Resources.toByteArray(
                                 Resources.getResource(NewPythonCommand.class, "python/" + example + "/" + file)));
             }
         });
+        if (example.equals(ASSIGNMENT)) {
+            console.out().println(name + ": created. README.md explains it. This marks the skeleton, which fails:");
+            console.out()
+                    .println("  "
+                            + console.call()
+                                    .with(
+                                            "grade",
+                                            name.resolve("lab.yaml").toString(),
+                                            name.resolve("skeleton").toString(),
+                                            "--reference",
+                                            name.resolve("reference").toString()));
+            return ExitCode.OK;
+        }
         console.out().println(name + ": created. Run it, then look for its defect:");
         console.out()
                 .println("  "
