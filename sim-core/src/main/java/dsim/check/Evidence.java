@@ -6,14 +6,14 @@ import dsim.trace.TraceEvent;
 import java.util.Optional;
 
 /** An event of a {@link Property} with its process and time. */
-record Evidence(Process process, long atNanos, Property.Event event) {
+record Evidence(Party process, long atNanos, Property.Event event) {
 
     /**
      * A node, or a thread that stands for a process.
      *
      * @param thread empty for the node itself
      */
-    record Process(Address node, String thread) {
+    record Party(Address node, String thread) {
 
         @Override
         public String toString() {
@@ -32,7 +32,7 @@ record Evidence(Process process, long atNanos, Property.Event event) {
     }
 
     private static Optional<Evidence> of(TraceEvent at, String thread, Property.Event event) {
-        return Optional.of(new Evidence(new Process(at.node(), thread), at.timeNanos(), event));
+        return Optional.of(new Evidence(new Party(at.node(), thread), at.timeNanos(), event));
     }
 
     Address node() {

@@ -29,7 +29,7 @@ final class ExactlyOnce implements Condition {
     private final Set<Address> notStarted;
     private final Set<Address> up = new HashSet<>();
     private final Set<Address> paused = new HashSet<>();
-    private final Map<Evidence.Process, Member> members = new LinkedHashMap<>();
+    private final Map<Evidence.Party, Member> members = new LinkedHashMap<>();
     private final Map<String, Evidence> first = new LinkedHashMap<>();
 
     ExactlyOnce(ImmutableSet<Address> members) {
@@ -43,7 +43,7 @@ final class ExactlyOnce implements Condition {
             case START -> {
                 if (notStarted.remove(node)) {
                     up.add(node);
-                    join(new Evidence.Process(node, ""));
+                    join(new Evidence.Party(node, ""));
                 }
             }
             case CRASH -> {
@@ -61,14 +61,14 @@ final class ExactlyOnce implements Condition {
         }
     }
 
-    private void join(Evidence.Process process) {
+    private void join(Evidence.Party process) {
         members.computeIfAbsent(process, any -> new Member()).missing.addAll(first.keySet());
     }
 
     /** Threads are known from their first delivery on, and take the place of their node. */
     private void onDelivery(Evidence now, String message) {
         if (up.contains(now.node()) && !members.containsKey(now.process())) {
-            members.remove(new Evidence.Process(now.node(), ""));
+            members.remove(new Evidence.Party(now.node(), ""));
             join(now.process());
         }
         if (first.putIfAbsent(message, now) == null) {
@@ -85,7 +85,7 @@ final class ExactlyOnce implements Condition {
     }
 
     private Optional<Objection> objection() {
-        for (Map.Entry<Evidence.Process, Member> entry : members.entrySet()) {
+        for (Map.Entry<Evidence.Party, Member> entry : members.entrySet()) {
             Address node = entry.getKey().node();
             Member member = entry.getValue();
             if (member.repetition.isPresent()) {

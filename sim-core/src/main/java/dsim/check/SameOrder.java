@@ -30,7 +30,7 @@ final class SameOrder extends SafetyCondition {
         }
     }
 
-    private final Map<Evidence.Process, Sequence> current = new HashMap<>();
+    private final Map<Evidence.Party, Sequence> current = new HashMap<>();
     private final Map<String, List<Sequence>> byMessage = new HashMap<>();
     private int sequences;
 

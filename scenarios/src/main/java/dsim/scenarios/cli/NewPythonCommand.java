@@ -60,6 +60,11 @@ final class NewPythonCommand implements Callable<Integer> {
         this.console = console;
     }
 
+    /** The type checker refuses two modules of one name, so {@code skeleton/lab2.py} is kept as {@code skeleton.py}. */
+    private static String resource(String file) {
+        return file.replace("/lab2.py", ".py");
+    }
+
     @Override
     public Integer call() {
         if (!PROGRAMS.containsKey(example)) {
@@ -72,8 +77,8 @@ final class NewPythonCommand implements Callable<Integer> {
                 Files.createDirectories(lab.resolve(file).resolveSibling(""));
                 Files.write(
                         lab.resolve(file),
-                        Resources.toByteArray(
-                                Resources.getResource(NewPythonCommand.class, "python/" + example + "/" + file)));
+                        Resources.toByteArray(Resources.getResource(
+                                NewPythonCommand.class, "python/" + example + "/" + resource(file))));
             }
         });
         if (example.equals(ASSIGNMENT)) {

@@ -1,7 +1,6 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.Template;
@@ -55,7 +54,8 @@ final class WatchFormat {
         if (sources.size() != 1) {
             return scope.refuse(mapping.place(), "a rule needs exactly one of 'line', 'sends' and 'receives'");
         }
-        Map.Entry<WatchRule.Source, LinePattern> source = Iterables.getOnlyElement(sources.entrySet());
+        Map.Entry<WatchRule.Source, LinePattern> source =
+                sources.entrySet().iterator().next();
         WatchRule rule = new WatchRule(source.getKey(), source.getValue(), values.get(CONTENT), given.buildOrThrow());
         warnIfLiteral(rule.pattern(), mapping.valuePlace(rule.source().toString()), scope);
         rule.content().ifPresent(content -> warnIfLiteral(content, mapping.valuePlace(CONTENT.name()), scope));

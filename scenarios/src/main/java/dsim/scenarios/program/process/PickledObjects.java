@@ -63,8 +63,11 @@ final class PickledObjects {
         char code = pickle.charAt(at);
         if (code == 'c') {
             List<String> moduleAndName = Splitter.on('\n').limit(3).splitToList(pickle.substring(at));
-            tokens.add(new Token(Kind.CLASS, Iterables.get(moduleAndName, 1, "")));
-            return pickle.length() - Iterables.get(moduleAndName, 2, "").length();
+            if (moduleAndName.size() < 3) {
+                return pickle.length();
+            }
+            tokens.add(new Token(Kind.CLASS, moduleAndName.get(1)));
+            return pickle.length() - moduleAndName.get(2).length();
         }
         int width = Math.max(0, Iterables.indexOf(BY_WIDTH, codes -> codes.indexOf(code) >= 0));
         int next = Math.min(pickle.length(), at + 1 + width);

@@ -1,9 +1,7 @@
 package dsim.scenarios.program.process;
 
-import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -80,7 +78,7 @@ final class TypeByValue {
             return Optional.empty();
         }
         String method = request.group(1);
-        String body = Iterables.get(Splitter.on("\r\n\r\n").limit(2).split(text), 1, "");
+        String body = text.replaceFirst("(?s)^.*?(?:\r\n\r\n|\\z)", "");
         return ofField(request.group(2) + " " + body)
                 .or(() -> Payloads.statedType(request.group()).map(word -> {
                     if (word.equals(method)) { // the path has no word

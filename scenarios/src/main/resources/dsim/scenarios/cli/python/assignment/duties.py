@@ -29,7 +29,7 @@ SETTLED = 10
 """So many seconds after a change, the election is over."""
 
 RIGHT_LEADER_MIN = 0.65
-"""A leader that feigns failures as the course asks is up for two thirds of the time, and is replaced only after a while."""
+"""A leader that feigns failures as the course asks is up for two thirds of the time."""
 
 Identity = tuple[int, ...]
 

@@ -1,0 +1,164 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Ticker;
+import com.google.common.collect.ImmutableMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A pass needs evidence in every seed, a failure is the program's own, and all else is open. */
+@Tag("proof")
+class GradeIT {
+
+    private static final String READY = "stop: {at: 2s}\nexpect: [{finally: {prints: ready}}]\n";
+
+    /** Takes one recv for one request. */
+    private static final String DESK = """
+        s = socket.create_server(('localhost', 7500))
+        c = s.accept()[0]
+        print('ready' if c.recv(99) == b'TICKET please' else 'what?')
+        """;
+
+    private static final String ASK = "socket.create_connection(('localhost', 7500)).sendall(b'TICKET please')";
+
+    private PythonLab lab;
+
+    @BeforeEach
+    void createLab(@TempDir Path directory) {
+        PythonLab.assumePython();
+        lab = new PythonLab(directory);
+    }
+
+    @Test
+    void leavesOpenASeedThatHangsAndNamesAnExit() throws IOException {
+        lab.write("s.yaml", READY + "nodes: {p: {python: a.py}}");
+        lab.write("hal/a.py", "print('ready')\nif random.random() < 0.5: threading.Event().wait()");
+        lab.write("ida/a.py", "print('ready'); threading.Event().wait()");
+        lab.write("ben/a.py", "print('ready'); time.sleep(1); sys.exit('giving up')");
+        lab.write("ute/a.py", "sys.exit('usage: a.py PORT')");
+
+        lab.dsim("grade s.yaml hal ida ben ute --seeds 1..8")
+                .assertSays(
+                        5,
+                        "hal open nothing tested",
+                        "p hangs",
+                        "ida passed",
+                        "ben passed exited with an error (8 of 8 seeds)",
+                        "after the line 'giving up'",
+                        "ute open did not start",
+                        "2 of 4 students passed, 2 open");
+        lab.dsim("hunt s.yaml --seeds 1..8 --set nodes.p.folder=hal").assertSays(5, " open, 0 failed", "p hangs");
+    }
+
+    @Test
+    void namesTheVariationOfAFailureUnlessTheReferenceFailsWithIt() throws IOException {
+        lab.write("s.yaml", READY + "nodes: {desk: {python: desk.py}, p: {python: ask.py, start: {at: 1s}}}");
+        lab.write("ann/desk.py", DESK);
+        lab.write("ann/ask.py", ASK);
+        lab.write("bad/desk.py", "pass");
+        lab.write("bad/ask.py", "pass");
+        String grade = "grade s.yaml ann --seeds 1..4";
+
+        lab.dsim(grade + " --csv m.csv").assertSays(1, "needs TCP writes that merge or split, and passes without");
+        assertTrue(Files.readString(lab.directory().resolve("m.csv")).contains(",writes,true"));
+        lab.dsim(grade + " --reference ann")
+                .assertSays(0, "the reference solution does not pass with it: TCP writes that merge or split.");
+        Shell.Said refused = lab.dsim(grade + " --reference bad");
+        refused.assertSays(2, "no student is marked", "no such line was printed");
+        assertFalse(refused.out().contains("ann"));
+    }
+
+    @Test
+    void doesNotBlameAStudentForTheTeachersProgram() throws IOException {
+        lab.write(
+                "s.yaml", READY + "nodes: {desk: {python: desk.py, folder: .}, p: {python: ask.py, start: {at: 1s}}}");
+        lab.write("desk.py", DESK);
+        lab.write("ann/ask.py", ASK);
+
+        lab.dsim("grade s.yaml ann --seeds 1..4").assertSays(0);
+        lab.write("desk.py", DESK + "1 / 0");
+        lab.dsim("grade s.yaml ann --seeds 1")
+                .assertSays(5, "the teacher's program failed", "desk raised ZeroDivisionError");
+    }
+
+    @Test
+    void findsTheClassInAFolderAndLinksItsPages() throws IOException {
+        lab.write("s.yaml", READY + "nodes: {p: {python: a.py}}");
+        lab.write("all/ada #1/a.py", "print('ready')");
+        lab.write("all/bob/Lab.py", "print(sys.argv[1] * int(sys.argv[2]))");
+        lab.write("all/cid/notes.txt", "");
+        lab.write("class.csv", "folder;name;values\nbob;Bob;nodes.p.python=Lab.py ready {n%5}\nzoe;;seed=2\n");
+
+        lab.dsim("grade s.yaml all --seeds 1").assertSays(1, "bob open missing file", "cid FAILED missing file");
+        lab.dsim("grade s.yaml all --seeds 1 --class class.csv --html m.html")
+                .assertSays(1, "bob passed", "2 of 3 students passed", "not among the folders: zoe");
+        assertTrue(Files.readString(lab.directory().resolve("m.html"))
+                .contains("<a href=\"m-ada%20%231.html\">ada #1</a>"));
+        assertTrue(Files.exists(lab.directory().resolve("m-ada #1.html")));
+    }
+
+    @Test
+    void stopsARunThatTakesTooLongAlthoughItHasNoEvents() throws IOException {
+        lab.write("s.yaml", "stop: {at: 10h}\nnodes: {p: {python: a.py}}");
+        lab.write("gus/a.py", "while True: time.sleep(0.001)");
+        AtomicLong now = new AtomicLong();
+        Ticker fast = new Ticker() {
+            @Override
+            public long read() {
+                return now.addAndGet(1_000_000_000);
+            }
+        };
+
+        Shell.in(lab.directory())
+                .with(fast)
+                .run("grade", "s.yaml", "gus")
+                .assertSays(5, "gus open no result", "--for allows more");
+    }
+
+    /** Each planted defect breaks one rule of the assignment. A dialect breaks none. */
+    @Test
+    void judgesTheAssignmentByItsMessages() throws IOException {
+        lab.dsim("new python lab --example assignment").assertSays(0);
+        String solution = Files.readString(lab.directory().resolve("lab/reference/lab2.py"));
+        ImmutableMap<String, String> students = ImmutableMap.of(
+                "old",
+                solution.replace("HOWDY", "JOIN")
+                        .replace("\"ELECT\"", "\"ELECTION\"")
+                        .replace("GOT_IT", "OK")
+                        .replace("\"I_AM_LEADER\", self.identity", "\"I_AM_LEADER\", self.members")
+                        .replace("I_AM_LEADER", "COORDINATOR")
+                        .replace("print(\"the leader is\", data)", "data.items()"),
+                "mute",
+                solution.replace("            return \"GOT_IT\"\n", ""),
+                "rash",
+                solution.replace("return \"GOT_IT\" in answers", "return False"),
+                "stale",
+                solution.replace("self.members.setdefault(identity, address)", "pass"),
+                "swapped",
+                solution.replace("(int(sys.argv[3]), int(sys.argv[4]))", "(int(sys.argv[4]), int(sys.argv[3]))"));
+        for (Map.Entry<String, String> student : students.entrySet()) {
+            Path folder = Files.createDirectories(lab.directory().resolve("all").resolve(student.getKey()));
+            Files.writeString(folder.resolve("lab2.py"), student.getValue());
+        }
+
+        lab.dsim("grade lab/lab.yaml all --reference lab/reference --class lab/class.csv --seeds 1 --no-variations")
+                .assertSays(
+                        1,
+                        "old passed",
+                        "p1 does not answer the election that p2 sent",
+                        "p2 announces itself at 16.0",
+                        "p1 is the highest, but no announcement of it reaches p2",
+                        "swapped open",
+                        "the GCD refused p1",
+                        "1 of 5 students passed, 1 open");
+    }
+}
