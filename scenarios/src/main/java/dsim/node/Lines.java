@@ -1,0 +1,46 @@
+package dsim.node;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Reports the lines of an output, except blank ones. */
+public final class Lines extends OutputStream {
+
+    private static final int UNFINISHED_MAX = 1 << 14;
+
+    private final String file;
+    private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
+
+    /** The name of the file is empty for the terminal. */
+    public Lines(String file) {
+        this.file = file;
+    }
+
+    @Override
+    public void write(int next) {
+        if (next == '\n' || next == '\r') {
+            endLine();
+        } else {
+            unfinished.write(next);
+            if (unfinished.size() > UNFINISHED_MAX) {
+                endLine();
+            }
+        }
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        for (int i = 0; i < length; i++) {
+            write(bytes[offset + i]);
+        }
+    }
+
+    public void endLine() {
+        String line = unfinished.toString(UTF_8);
+        unfinished.reset();
+        if (!line.isBlank()) {
+            Channel.send("print", Reports.portable(file), Reports.portable(line));
+        }
+    }
+}

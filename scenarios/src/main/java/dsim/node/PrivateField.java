@@ -1,0 +1,72 @@
+package dsim.node;
+
+
+/** The private fields of the JDK that the runtime uses. A JDK that lacks one is refused. */
+public enum PrivateField {
+    DESCRIPTOR_NUMBER("java.io.FileDescriptor", "fd"),
+    FILTER_SINK("java.io.FilterOutputStream", "out"),
+    OBJECT_DEPTH("java.io.ObjectOutputStream", "depth"),
+    OBJECT_BLOCKS("java.io.ObjectOutputStream", "bout"),
+    BLOCK_SINK("java.io.ObjectOutputStream$BlockDataOutputStream", "out"),
+    MODIFIED_SECONDS("sun.nio.fs.UnixFileAttributes", "st_mtime_sec"),
+    MODIFIED_NANOS("sun.nio.fs.UnixFileAttributes", "st_mtime_nsec"),
+    INTERFACE_NAME("java.net.NetworkInterface", "name"),
+    INTERFACE_DISPLAY_NAME("java.net.NetworkInterface", "displayName"),
+    INTERFACE_INDEX("java.net.NetworkInterface", "index"),
+    INTERFACE_ADDRESSES("java.net.NetworkInterface", "addrs"),
+    INTERFACE_BINDINGS("java.net.NetworkInterface", "bindings"),
+    INTERFACE_CHILDREN("java.net.NetworkInterface", "childs"),
+    BINDING_ADDRESS("java.net.InterfaceAddress", "address"),
+    BINDING_BROADCAST("java.net.InterfaceAddress", "broadcast"),
+    BINDING_MASK("java.net.InterfaceAddress", "maskLength");
+
+    private final String owner;
+    private final String field;
+
+    PrivateField(String owner, String field) {
+        this.owner = owner;
+        this.field = field;
+    }
+
+    /** Whether the running JDK has the field. */
+    public boolean exists() {
+        try {
+            return Class.forName(owner, false, null).getDeclaredField(field) != null;
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
+    private long offset() {
+        return Unsafe.getUnsafe().objectFieldOffset(Class.forName(Object.class.getModule(), owner), field);
+    }
+
+    public Object get(Object object) {
+        return Unsafe.getUnsafe().getReference(object, offset());
+    }
+
+    public int getInt(Object object) {
+        return Unsafe.getUnsafe().getInt(object, offset());
+    }
+
+    public void set(Object object, Object value) {
+        Unsafe.getUnsafe().putReference(object, offset(), value);
+    }
+
+    public void setShort(Object object, short value) {
+        Unsafe.getUnsafe().putShort(object, offset(), value);
+    }
+
+    public void setInt(Object object, int value) {
+        Unsafe.getUnsafe().putInt(object, offset(), value);
+    }
+
+    public void setLong(Object object, long value) {
+        Unsafe.getUnsafe().putLong(object, offset(), value);
+    }
+
+    @Override
+    public String toString() {
+        return owner + "." + field;
+    }
+}

@@ -1,0 +1,78 @@
+package dsim.node;
+
+import org.jspecify.annotations.Nullable;
+import static dsim.node.Hook.Place.ENTRY;
+
+/** What would reach the real machine. Native methods that nothing simulates are refused too: see {@code NativeMethods}. */
+public final class Refusals {
+
+    private Refusals() {}
+
+    /** The body of a native method that is neither simulated nor known to be harmless. */
+    public static Error nativeMethod(String name) {
+        return Reports.unsupported(name);
+    }
+
+    @Hook(at = ENTRY, of = "java/lang/ProcessImpl.start")
+    public static void process() {
+        throw Reports.unsupported("starting a process");
+    }
+
+    @Hook(at = ENTRY, of = {"java/awt/HeadlessException.<init>", "java/awt/Toolkit.getDefaultToolkit"})
+    public static void window() {
+        throw Reports.unsupported("a graphical user interface");
+    }
+
+    @Hook(at = ENTRY, of = {"sun/security/ssl/TransportContext.kickstart", "sun/security/ssl/SSLServerSocketImpl.<init>"})
+    public static void tls() {
+        throw Reports.unsupported("TLS");
+    }
+
+    @Hook(at = ENTRY, of = "sun/nio/ch/UnixDomainSockets.socket")
+    public static void unixSocket() {
+        throw Reports.unsupported("a Unix socket");
+    }
+
+    @Hook(at = ENTRY, of = "sun/nio/ch/PipeImpl.<init>")
+    public static void pipe() {
+        throw Reports.unsupported("a Pipe of java.nio");
+    }
+
+    @Hook(at = ENTRY, of = "sun/nio/ch/AsynchronousChannelGroupImpl.<init>")
+    public static void asynchronousChannel() {
+        throw Reports.unsupported("an asynchronous socket channel");
+    }
+
+    @Hook(at = ENTRY, of = "sun/nio/fs/AbstractWatchService.<init>")
+    public static void watchService() {
+        throw Reports.unsupported("a WatchService");
+    }
+
+    @Hook(at = ENTRY, of = "sun/nio/fs/UnixNativeDispatcher.symlink")
+    public static void symbolicLink() {
+        throw Reports.unsupported("creating a symbolic link");
+    }
+
+    /** Such a class has not been rewritten. */
+    @Hook(at = ENTRY, of = "java/net/URLClassLoader.defineClass")
+    public static void foreignClass(String name) {
+        throw Reports.unsupported("loading the class " + name + " from outside the class path");
+    }
+
+    @Hook(at = ENTRY, of = "java/lang/foreign/Linker.nativeLinker", since = 21)
+    public static void nativeLinker() {
+        throw Reports.unsupported("calling native code");
+    }
+
+    /** The libraries that pass have only methods that are harmless or replaced. */
+    @Hook(at = ENTRY, of = {"java/lang/Runtime.loadLibrary0", "java/lang/Runtime.load0"})
+    public static void library(@Nullable Class<?> caller, String name) {
+        boolean isHarmless = switch (name) {
+            case "net", "nio", "zip", "extnet", "rmi", "management", "management_ext", "awt", "javajpeg", "lcms" -> true;
+            default -> false;
+        };
+        if (!isHarmless || caller == null || !caller.getModule().isNamed()) {
+            throw Reports.unsupported("the native library " + name.substring(name.lastIndexOf('/') + 1));
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dsim.node;
+
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.List;
+import java.util.ArrayList;
+import static dsim.node.Hook.Place.RESULT;
+
+/** Reports exceptions, warnings and unsupported calls to dsim, each with its place in the program. */
+public final class Reports {
+
+    private static final int TEXT_MAX = 2000;
+    private static final int FRAMES_MAX = 12;
+    private static final String RUNTIME = "dsim.node.";
+    private static final String LIBRARY = "a thread of a library";
+
+    /** The outermost classes of the program, without those of its libraries. */
+    private static final Set<String> OWN_CLASSES = new HashSet<>();
+
+    private static final Set<String> WARNED = new HashSet<>();
+    private static String folder = "/";
+    private static String cache = "/";
+
+    private Reports() {}
+
+    /** Names the working directory, and the directory of the rewritten classes. */
+    public static void start(List<String> ownClasses, String workingDirectory, String cacheDirectory) {
+        OWN_CLASSES.addAll(ownClasses);
+        folder = workingDirectory;
+        cache = cacheDirectory;
+    }
+
+    /** The text as a word of the channel, without the paths that differ between machines. */
+    public static String portable(String text) {
+        String shown = text.replace(cache, "dsim-cache");
+        if (folder.length() > 1 && shown.contains(folder)) {
+            shown = shown.replace(folder + "/", "").replaceAll(Pattern.quote(folder) + "(?![\\w-])", ".");
+        }
+        return Channel.encode(shown.substring(0, Math.min(shown.length(), TEXT_MAX)));
+    }
+
+    static boolean isOwn(StackTraceElement frame) {
+        String name = frame.getClassName();
+        int inner = name.indexOf('$');
+        return frame.getFileName() != null && OWN_CLASSES.contains(inner < 0 ? name : name.substring(0, inner));
+    }
+
+    private static String position(StackTraceElement frame) {
+        return frame.getFileName() + ":" + frame.getLineNumber();
+    }
+
+    /** The innermost line of the program on a stack; empty if there is none. */
+    public static String place(StackTraceElement[] stack) {
+        for (StackTraceElement frame : stack) {
+            if (isOwn(frame)) {
+                return position(frame);
+            }
+        }
+        return "";
+    }
+
+    private static String here() {
+        String place = place(new Throwable().getStackTrace());
+        return place.isEmpty() ? LIBRARY : place;
+    }
+
+    /** Warns once for each line of the program. */
+    public static void warn(String text) {
+        String where = here();
+        if (WARNED.add(where)) {
+            Channel.send("warning", portable(where + ": " + text));
+        }
+    }
+
+    /** Ends the run. An exception could be caught, and the result would be wrong. */
+    public static Error unsupported(String what) {
+        return Channel.sendLast("unsupported", portable(what), portable(here()));
+    }
+
+    /** Reports an exception that the program has not caught. Its place is that of the innermost cause that has one. */
+    public static void exception(Throwable error) {
+        Throwable cause = error;
+        Throwable next = error.getCause();
+        for (int depth = 0; next != null && depth < FRAMES_MAX; depth++, next = next.getCause()) {
+            cause = place(next.getStackTrace()).isEmpty() ? cause : next;
+        }
+        String text = error.toString();
+        String place = place(cause.getStackTrace());
+        List<String> words = new ArrayList<>();
+        for (StackTraceElement frame : cause.getStackTrace()) {
+            if (isOwn(frame) && words.size() < FRAMES_MAX) {
+                words.add(0, portable(position(frame) + "  " + frame.getClassName() + "." + frame.getMethodName()));
+            }
+        }
+        words.add(0, portable(place.isEmpty() ? LIBRARY : place));
+        words.add(0, portable((text.contains(cause.toString()) ? text : text + ", caused by " + cause).replaceAll("\\s+", " ")));
+        Channel.send("exception", words.toArray());
+    }
+
+    /** Removes the runtime from stack traces, with the reflection by which it calls {@code main}. */
+    @Hook(at = RESULT, of = "java/lang/StackTraceElement.of", in = "java/lang/Throwable")
+    public static StackTraceElement[] withoutRuntime(StackTraceElement[] stack) {
+        List<StackTraceElement> shown = new ArrayList<>(stack.length);
+        for (StackTraceElement frame : stack) {
+            if (frame.getClassName().startsWith(RUNTIME + "start.MainThread")) {
+                while (!shown.isEmpty() && "java.base".equals(shown.get(shown.size() - 1).getModuleName())) {
+                    shown.remove(shown.size() - 1);
+                }
+            } else if (!frame.getClassName().startsWith(RUNTIME)) {
+                shown.add(frame);
+            }
+        }
+        return shown.toArray(new StackTraceElement[0]);
+    }
+}

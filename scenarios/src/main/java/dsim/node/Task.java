@@ -1,0 +1,60 @@
+package dsim.node;
+
+import java.util.function.BooleanSupplier;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+
+/** A thread as the scheduler knows it. */
+final class Task {
+
+    /** Null for the first thread until the JVM has booted. */
+    @Nullable Thread thread;
+
+    /** What it waits for, at most until the deadline. */
+    @Nullable BooleanSupplier condition;
+
+    long deadline;
+    Thread.State state = Thread.State.RUNNABLE;
+
+    /** Of {@code LockSupport}. */
+    boolean hasPermit;
+
+    boolean isNew = true;
+    boolean isNapping;
+    boolean isSuspended;
+
+    /** What {@code Thread.stop} has left for it to throw. */
+    @Nullable Throwable stop;
+
+    /** What it has done since it has last waited: see {@link BusyLoops}. */
+    int work;
+
+    int naps;
+
+    /** The monitors that it has entered, the innermost last. */
+    final List<Object> monitors = new ArrayList<>();
+
+    /** The monitor that it has given up in {@code wait}. */
+    @Nullable Object released;
+
+    /** The monitor that it waits to enter. */
+    @Nullable Object wanted;
+
+    boolean isReady() {
+        return !isSuspended && (deadline <= Clock.stepTime || condition != null && condition.getAsBoolean());
+    }
+
+    boolean isInterrupted() {
+        return stop != null || thread != null && thread.isInterrupted();
+    }
+
+    boolean holds(Object monitor) {
+        for (int i = 0; i < monitors.size(); i++) {
+            if (monitors.get(i) == monitor) {
+                return released != monitor;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,68 @@
+package dsim.node.disk;
+
+import dsim.node.Reports;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import dsim.node.Channel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One use of a path by the program. The hooks that follow its translation, in the same system call, look at the latest one.
+ *
+ * @param given the path as the program has written it
+ * @param name the path for reports
+ * @param isOwn whether the file is the node's, and not the user's
+ */
+record Access(String given, String name, Path real, boolean isOwn, boolean isChange) {
+
+    /** They appear between a run and its replay. */
+    private static final String RECORDS = "dsim-runs";
+
+    private static @Nullable Access latest;
+
+    /** Null if the latest path has not been translated. */
+    static @Nullable Access latest() {
+        return Disk.isActive() ? latest : null;
+    }
+
+    /** The real path for a path of the program. */
+    static String translate(String given, boolean isChange) {
+        if (!Disk.isActive()) {
+            return given;
+        } else if (given.isEmpty() || given.indexOf('\0') >= 0) {
+            latest = null;
+            return given;
+        }
+        Access access = Disk.apply(disk -> {
+            Path absolute = disk.absolute(given);
+            Path real = isChange ? disk.toWrite(absolute) : disk.toRead(absolute);
+            return new Access(given, disk.nameOf(absolute), real, disk.isOwn(real), isChange);
+        });
+        latest = access;
+        return access.real.toString();
+    }
+
+    /** Reports that the program has opened the file to read it. */
+    void onRead() {
+        String path = real.toString();
+        if (path.equals("/dev/random") || path.equals("/dev/urandom")) {
+            if (!isOpenedByJdk()) {
+                Reports.warn(path + " draws random numbers that do not follow from the seed, so the run may not replay");
+            }
+        } else if (path.equals("/dev/stdin") || path.equals("/dev/tty") || path.startsWith("/dev/fd/")) {
+            throw Reports.unsupported("reading " + path + " in the place of System.in");
+        } else if (Disk.apply(disk -> disk.isInput(real))) {
+            Channel.send("read", Channel.encode(path));
+        }
+    }
+
+    /** Its generators open the devices, but {@code Entropy} keeps them from reading. */
+    private static boolean isOpenedByJdk() {
+        return Stream.of(new Throwable().getStackTrace()).anyMatch(frame -> frame.getClassName().startsWith("sun.security.provider."));
+    }
+
+    /** The names of a directory as the program sees them, in an order that does not depend on the file system. */
+    static String[] visible(String[] names) {
+        return Stream.of(names).filter(name -> !name.equals(RECORDS)).sorted().toArray(String[]::new);
+    }
+}

@@ -1,0 +1,209 @@
+package dsim.node.disk;
+
+import dsim.node.Reports;
+import java.security.AccessController;
+import dsim.node.Scheduler;
+import java.io.File;
+import java.util.LinkedHashSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.nio.file.attribute.FileTime;
+import java.security.PrivilegedAction;
+import java.util.Set;
+import java.nio.file.Path;
+import dsim.node.Clock;
+import static java.util.Objects.requireNonNull;
+
+/**
+ * The node's own view of the file system: copy on write, in a directory that survives a crash. The layout is that of {@code
+ * disk.py}, so that checkers read it and programs of both languages can share it.
+ *
+ * <p>The view begins as a symbolic link to the real tree. Before a change, each directory on the way becomes a real one with a link
+ * for each entry, and the file becomes a copy. So the operating system does all reading and listing.
+ */
+public final class Disk {
+
+    /** The time of modification of the user's files: the beginning of the run. */
+    static final long ORIGINAL_MILLIS = 946_684_800_000L;
+
+    /** A time of a file that is so near to the real date has been set by the kernel. */
+    private static final long REAL_TOLERANCE_MILLIS = 86_400_000;
+
+    private static final Set<Path> CHANGED = new LinkedHashSet<>();
+
+    /** Null while the JVM boots. */
+    private static @Nullable Disk mounted;
+
+    /** Whether the runtime itself uses files, with real paths. */
+    private static boolean isInside;
+
+    private final Path top;
+    private final Path cwd;
+    private final boolean isShared;
+    private final Path jdk = Path.of(System.getProperty("java.home"));
+    private final Path cache;
+
+    /** Work on real paths. */
+    interface Operation<T> {
+        T run(Disk disk) throws IOException;
+    }
+
+    private Disk(Path top, Path cwd, boolean isShared, Path cache) {
+        this.top = top;
+        this.cwd = cwd;
+        this.isShared = isShared;
+        this.cache = cache;
+    }
+
+    /** On a node's own disk, the working directory has a view of its own, so that writing there does not expand its parents. */
+    public static void mount(String directory, String workingDirectory, boolean isShared, String cache) {
+        mounted = new Disk(Path.of(directory), Path.of(workingDirectory), isShared, Path.of(cache));
+        apply(disk -> {
+            link(disk.top.resolve("root"), disk.cwd.getRoot());
+            return isShared || link(disk.top.resolve("work"), disk.cwd);
+        });
+    }
+
+    private static boolean link(Path view, Path real) throws IOException {
+        return Files.exists(view, LinkOption.NOFOLLOW_LINKS) || Files.exists(Files.createSymbolicLink(view, real));
+    }
+
+    /** Whether the current call is one of the program, whose paths have to be translated. */
+    static boolean isActive() {
+        return mounted != null && !isInside && Scheduler.hasBaton();
+    }
+
+    /** Runs an operation, whatever a security manager of the program allows. */
+    @SuppressWarnings("removal")
+    static <T> T apply(Operation<T> operation) {
+        boolean wasInside = isInside;
+        isInside = true;
+        try {
+            return AccessController.doPrivileged((PrivilegedAction<T>) () -> {
+                try {
+                    return operation.run(requireNonNull(mounted));
+                } catch (IOException e) {
+                    throw Reports.unsupported("a change of a file that cannot be copied (" + e.getMessage() + ")");
+                }
+            });
+        } finally {
+            isInside = wasInside;
+        }
+    }
+
+    Path absolute(String path) {
+        return cwd.resolve(path).normalize();
+    }
+
+    /** The path from the working directory, if the file is below it. */
+    String nameOf(Path absolute) {
+        return (absolute.startsWith(cwd) ? cwd.relativize(absolute) : absolute).toString();
+    }
+
+    private static boolean isDevice(Path path) {
+        return path.startsWith("/dev") && !path.startsWith("/dev/shm") || path.startsWith("/proc") || path.startsWith("/sys");
+    }
+
+    private Path viewOf(Path absolute) {
+        return !isShared && absolute.startsWith(cwd)
+                ? top.resolve("work").resolve(cwd.relativize(absolute))
+                : top.resolve("root" + absolute);
+    }
+
+    /** The real path for reading. Its last name is no link, since the links of the disk are not the program's. */
+    Path toRead(Path absolute) {
+        if (isDevice(absolute) || absolute.startsWith(jdk) || absolute.startsWith(cache) || absolute.startsWith(top)) {
+            return absolute;
+        }
+        Path view = viewOf(absolute);
+        try {
+            Path real = view.toRealPath();
+            if (isOwn(real)) {
+                stamp(real);
+            }
+            return real;
+        } catch (IOException e) {
+            return view; // the caller's operation reports the error
+        }
+    }
+
+    /** The real path for creating, changing or removing. No link leads from it to the user's files. */
+    Path toWrite(Path absolute) throws IOException {
+        if (absolute.toString().equals("/dev/null")) {
+            return absolute;
+        } else if (isDevice(absolute)) {
+            throw Reports.unsupported("changing " + absolute);
+        }
+        stampChanged();
+        Path real = top;
+        for (Path name : top.relativize(viewOf(absolute))) {
+            real = real.resolve(name);
+            if (Files.isSymbolicLink(real)) {
+                makeOwn(real);
+            }
+        }
+        onChange(real);
+        onChange(requireNonNull(real.getParent()));
+        return real;
+    }
+
+    /** Replaces a link by a copy of its file, or by a directory of links. */
+    private static void makeOwn(Path link) throws IOException {
+        Path original = Files.readSymbolicLink(link);
+        Path parent = requireNonNull(link.getParent());
+        FileTime parentChanged = Files.getLastModifiedTime(parent);
+        Files.delete(link);
+        if (Files.isDirectory(original)) {
+            Files.createDirectory(link);
+            for (String name : Objects.requireNonNullElse(original.toFile().list(), new String[0])) {
+                Files.createSymbolicLink(link.resolve(name), original.resolve(name));
+            }
+        } else if (Files.isRegularFile(original)) {
+            Files.copy(original, link).toFile().setWritable(true);
+        }
+        link.toFile().setLastModified(ORIGINAL_MILLIS);
+        Files.setLastModifiedTime(parent, parentChanged);
+    }
+
+    /** Whether a real path without links leads to a file or directory of the node. */
+    boolean isOwn(Path real) {
+        return real.startsWith(top);
+    }
+
+    /** Whether a real path leads to a file of the user, on which the run then depends. */
+    boolean isInput(Path real) {
+        return !(isOwn(real) || isDevice(real) || real.startsWith(jdk) || real.startsWith(cache) || real.startsWith("/etc") || real.startsWith("/usr")) && Files.isRegularFile(real);
+    }
+
+    /** The kernel gives a file the real time when it changes. Before virtual time passes, the file gets the node's in its place. */
+    static void onChange(Path real) {
+        CHANGED.add(real);
+    }
+
+    /** Gives the node's time to all files that have changed. */
+    public static void settle() {
+        if (!CHANGED.isEmpty()) {
+            apply(Disk::stampChanged);
+        }
+    }
+
+    private boolean stampChanged() {
+        for (Path real : CHANGED) {
+            if (isOwn(real) && !Files.isSymbolicLink(real)) {
+                stamp(real);
+            }
+        }
+        CHANGED.clear();
+        return true;
+    }
+
+    private static void stamp(Path real) {
+        File file = real.toFile();
+        if (Math.abs(file.lastModified() - System.currentTimeMillis()) < REAL_TOLERANCE_MILLIS) {
+            file.setLastModified(Math.max(0, Clock.peekMillis()));
+        }
+    }
+}

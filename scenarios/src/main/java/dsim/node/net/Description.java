@@ -1,0 +1,118 @@
+package dsim.node.net;
+
+import dsim.node.Reports;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.TreeMap;
+import dsim.node.Channel;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Collection;
+import java.util.StringJoiner;
+import java.util.Arrays;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.LinkedList;
+import java.util.Iterator;
+import java.util.ArrayList;
+import java.lang.reflect.Modifier;
+
+/** What a message is, for dsim's reports. It is found without running any code of the program. */
+final class Description {
+
+    /** The bytes by which dsim recognizes the message. */
+    private static final int PREFIX_BYTES = 4096;
+
+    private static final int TEXT_MAX = 200;
+    private static final int DEPTH_MAX = 2;
+
+    private final String type;
+    private final String text;
+
+    /** With an empty type, dsim looks for one in the text. */
+    Description(String type, String text) {
+        this.type = type;
+        this.text = text;
+    }
+
+    /** The type is the class of the object, and the text has its fields. Texts and collections of the JDK are just shown. */
+    static Description of(@Nullable Object object) {
+        if (object instanceof String text) {
+            return new Description("", text);
+        }
+        boolean isNamed = object != null && !(object instanceof Enum || object instanceof Map || object instanceof Collection || object.getClass().isArray());
+        return new Description(isNamed ? object.getClass().getSimpleName() : "", show(object, 0));
+    }
+
+    /** A call of a remote method. */
+    static Description ofCall(String method, Object @Nullable [] arguments) {
+        return new Description(method, method + (arguments == null ? "()" : showAll(Arrays.asList(arguments), "(", ")", 1)));
+    }
+
+    /** Tells dsim that a message with these bytes is this one. */
+    void report(byte[] bytes) {
+        Channel.send("describe", Channel.encode(Arrays.copyOf(bytes, Math.min(bytes.length, PREFIX_BYTES))), Channel.encode(type), Reports.portable(text));
+    }
+
+    private static String show(@Nullable Object value, int depth) {
+        if (value instanceof String text) {
+            return '"' + text.substring(0, Math.min(text.length(), TEXT_MAX)) + '"';
+        } else if (value instanceof Enum<?> constant) {
+            return constant.name();
+        } else if (value == null || isBoxed(value)) {
+            return String.valueOf(value);
+        }
+        Class<?> type = value.getClass();
+        if (depth >= DEPTH_MAX) {
+            return type.getSimpleName();
+        } else if (value instanceof Object[] array) {
+            return showAll(Arrays.asList(array), "[", "]", depth + 1);
+        } else if (!type.getModule().isNamed()) {
+            return type.getSimpleName() + showFields(value, depth + 1);
+        } else if (type == ArrayList.class || type == LinkedList.class) {
+            return showAll(Arrays.asList(((List<?>) value).toArray()), "[", "]", depth + 1);
+        } else if (type == HashMap.class || type == LinkedHashMap.class || type == TreeMap.class) {
+            return showEntries((Map<?, ?>) value, depth + 1);
+        }
+        return type.getSimpleName();
+    }
+
+    private static boolean isBoxed(Object value) {
+        return value.getClass().getPackageName().equals("java.lang") && (value instanceof Number || value instanceof Boolean || value instanceof Character);
+    }
+
+    private static String showAll(List<?> values, String open, String close, int depth) {
+        StringJoiner text = new StringJoiner(", ", open, close);
+        for (int i = 0; i < values.size() && text.length() < TEXT_MAX; i++) {
+            text.add(show(values.get(i), depth));
+        }
+        return text.toString();
+    }
+
+    private static String showEntries(Map<?, ?> map, int depth) {
+        StringJoiner text = new StringJoiner(", ", "{", "}");
+        for (Iterator<? extends Map.Entry<?, ?>> entries = map.entrySet().iterator(); entries.hasNext() && text.length() < TEXT_MAX; ) {
+            Map.Entry<?, ?> entry = entries.next();
+            text.add(show(entry.getKey(), depth) + ": " + show(entry.getValue(), depth));
+        }
+        return text.toString();
+    }
+
+    /** The fields that serialization writes by default. A security manager may hide them. */
+    private static String showFields(Object object, int depth) {
+        StringJoiner text = new StringJoiner(", ", "(", ")");
+        try {
+            for (Class<?> type = object.getClass(); !type.getModule().isNamed(); type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic()) {
+                        field.setAccessible(true);
+                        text.add(field.getName() + "=" + show(field.get(object), depth));
+                    }
+                }
+            }
+        } catch (IllegalAccessException | SecurityException | LinkageError e) {
+            text.add("...");
+        }
+        return text.toString();
+    }
+}

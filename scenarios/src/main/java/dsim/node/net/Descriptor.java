@@ -1,0 +1,66 @@
+package dsim.node.net;
+
+import java.util.Map;
+import dsim.node.PrivateField;
+import dsim.node.Scheduler;
+import dsim.node.BusyLoops;
+import java.io.FileDescriptor;
+import java.util.HashMap;
+import java.util.function.BooleanSupplier;
+import java.net.SocketException;
+import org.jspecify.annotations.Nullable;
+
+/** What a number of a file descriptor stands for in the simulator. The numbers are beyond those of real files. */
+abstract class Descriptor {
+
+    /** What the JDK's system calls return for {@code EAGAIN}. */
+    static final int WOULD_BLOCK = -2;
+
+    /** What they return for {@code EINTR}. The JDK then finds that another thread has closed the socket. */
+    static final int INTERRUPTED = -3;
+
+    private static final Map<Integer, Descriptor> OPEN = new HashMap<>();
+    private static int lastNumber = 1 << 24;
+
+    boolean isBlocking = true;
+
+    /** Whether the JDK has begun to close it, which wakes the threads that wait for it. */
+    boolean isClosing;
+
+    abstract boolean isReadable();
+
+    abstract boolean isWritable();
+
+    /** Returns a new number for this. */
+    final int open() {
+        OPEN.put(++lastNumber, this);
+        return lastNumber;
+    }
+
+    static @Nullable Descriptor find(int number) {
+        return OPEN.get(number);
+    }
+
+    static @Nullable Descriptor remove(int number) {
+        return OPEN.remove(number);
+    }
+
+    static <D extends Descriptor> D of(FileDescriptor descriptor, Class<D> type) throws SocketException {
+        Descriptor found = find(PrivateField.DESCRIPTOR_NUMBER.getInt(descriptor));
+        if (!type.isInstance(found)) {
+            throw new SocketException("Bad file descriptor");
+        }
+        return type.cast(found);
+    }
+
+    /** Waits for a condition, if calls block. Returns 0 if it is true, and otherwise what the system call returns. */
+    final int await(BooleanSupplier condition) {
+        if (isBlocking) {
+            Scheduler.await(() -> isClosing || condition.getAsBoolean(), Scheduler.NEVER);
+        } else if (!condition.getAsBoolean()) {
+            BusyLoops.onPoll();
+            return WOULD_BLOCK;
+        }
+        return isClosing ? INTERRUPTED : 0;
+    }
+}

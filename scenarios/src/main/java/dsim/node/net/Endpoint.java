@@ -1,0 +1,124 @@
+package dsim.node.net;
+
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.TreeMap;
+import java.net.BindException;
+import dsim.node.Channel;
+import java.net.SocketOption;
+import org.jspecify.annotations.Nullable;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.net.InetAddress;
+import java.net.StandardSocketOptions;
+import java.util.List;
+import java.util.ArrayList;
+
+/** What Linux knows of any socket: addresses and options. dsim's events change it. */
+public abstract class Endpoint extends Descriptor {
+
+    /** By the numbers under which dsim knows them. */
+    private static final Map<Integer, Endpoint> BOUND = new TreeMap<>();
+
+    private static int lastNumber;
+
+    final Map<SocketOption<?>, Object> options = new HashMap<>();
+
+    /** 0 until it is bound. */
+    int number;
+
+    InetSocketAddress local = new InetSocketAddress(Names.address(0), 0);
+    @Nullable InetSocketAddress remote;
+
+    Endpoint() {}
+
+    /** As {@code Transport.Kind}. */
+    abstract String kind();
+
+    abstract int available();
+
+    /** Reads into memory, and returns the number of bytes or a status. */
+    abstract int read(long address, int length) throws IOException;
+
+    /** Returns the number of bytes that were taken, or a status. */
+    abstract int write(byte[] bytes) throws IOException;
+
+    /** Applies an event of dsim: its name, the number of this socket, and further words. */
+    abstract void on(String[] event);
+
+    public static void onEvent(String[] event) {
+        Endpoint target = BOUND.get(Integer.valueOf(event[1]));
+        if (target != null) {
+            target.on(event);
+        }
+    }
+
+    /** The connections that the end of the process would reset. */
+    public static List<Integer> withUnreadData() {
+        List<Integer> numbers = new ArrayList<>();
+        for (Endpoint each : BOUND.values()) {
+            if (each.resetsAtClose()) {
+                numbers.add(each.number);
+            }
+        }
+        return numbers;
+    }
+
+    boolean resetsAtClose() {
+        return false;
+    }
+
+    final void register(int known) {
+        number = known;
+        BOUND.put(known, this);
+    }
+
+    final void bind(InetAddress ip, int port) throws BindException {
+        bind(ip, port, isOn(StandardSocketOptions.SO_REUSEPORT) ? "PORT" : isOn(StandardSocketOptions.SO_REUSEADDR) ? "ADDRESS" : "NONE");
+    }
+
+    /** Takes any port, unless the socket has one. */
+    final void bindToSend() throws BindException {
+        if (number == 0) {
+            bind(local.getAddress(), 0, "IMPLICIT");
+        }
+    }
+
+    private void bind(InetAddress ip, int port, String reuse) throws BindException {
+        String reply = Channel.ask("bind", ++lastNumber, kind(), ip.getHostAddress(), port, reuse, "IPV4");
+        if (reply.equals("EADDRINUSE")) {
+            throw new BindException("Address already in use");
+        } else if (reply.equals("EADDRNOTAVAIL")) {
+            Names.warnUnknown(ip.getHostAddress());
+            throw new BindException("Cannot assign requested address");
+        }
+        local = new InetSocketAddress(Names.parse(ip.getHostAddress()), Integer.parseInt(reply));
+        register(lastNumber);
+        onBuffersChanged();
+    }
+
+    /** Called when the socket has been bound, or an option has changed. */
+    void onBuffersChanged() {}
+
+    final boolean isOn(SocketOption<Boolean> option) {
+        return options.getOrDefault(option, false).equals(true);
+    }
+
+    /** The local address as a peer sees it. */
+    final InetAddress source() {
+        if (remote == null || !local.getAddress().isAnyLocalAddress()) {
+            return local.getAddress();
+        }
+        return remote.getAddress().isLoopbackAddress() ? Names.address(Names.LOOPBACK) : Names.own();
+    }
+
+    void close() {
+        if (BOUND.remove(number) != null) {
+            Channel.send("close", number, resetsAtClose() ? 1 : 0);
+        }
+    }
+
+    static InetSocketAddress address(String ip, String port) {
+        return new InetSocketAddress(Names.parse(ip), Integer.parseInt(port));
+    }
+}

@@ -1,0 +1,124 @@
+package dsim.node.start;
+
+import dsim.node.Reports;
+import dsim.node.Scheduler;
+import dsim.node.disk.Disk;
+import java.util.LinkedHashSet;
+import dsim.node.disk.FileOutput;
+import dsim.node.Entropy;
+import dsim.node.Channel;
+import dsim.node.net.Endpoint;
+import dsim.node.Terminal;
+import dsim.node.net.Names;
+import java.util.Set;
+import dsim.node.Switches;
+import dsim.node.Hook;
+import dsim.node.Clock;
+import java.util.List;
+import java.util.ArrayList;
+import static dsim.node.Hook.Place.ENTRY;
+import static dsim.node.Hook.Place.BODY;
+
+/** The main class of a node's JVM: its start, the steps between which it is idle, and its exit. */
+public final class Node {
+
+    private Node() {}
+
+    /** The first thread stays outside the program, and ends the JVM as the launcher of Java would. */
+    public static void main(String[] unused) {
+        Channel.send("started");
+        Setup setup = new Setup();
+        Thread self = Thread.currentThread();
+        ThreadGroup system = self.getThreadGroup().getParent();
+        self.setName("DestroyJavaVM");
+        new Watchdog(system, setup.text("disk")).start();
+        prepare(setup);
+        awaitStep();
+        MainThread main = new MainThread(system, setup.text("main"), setup.list("arguments"));
+        main.start();
+        Scheduler.await(() -> !hasUserThreads(self), Scheduler.NEVER);
+        System.exit(main.status());
+    }
+
+    private static void prepare(Setup setup) {
+        Reports.start(setup.list("classes"), setup.text("cwd"), setup.text("cache"));
+        Names.start(setup.text("host"), setup.text("ip"));
+        Disk.mount(setup.text("disk"), setup.text("cwd"), setup.isTrue("shared"), setup.text("cache"));
+        Terminal.start();
+        System.setProperty("java.class.path", ".");
+        Thread.setDefaultUncaughtExceptionHandler(Node::onUncaught);
+        Scheduler.start(Node::idle);
+        Entropy.start(setup.number("seed"));
+        Clock.start(setup.number("started"));
+        if (setup.isTrue("preemptive")) {
+            Switches.start(setup.number("seed"), setup.list("switches"));
+        }
+    }
+
+    /** Before release 20, {@code Thread.stop} ends a thread by an error that is not reported. */
+    private static void onUncaught(Thread thread, Throwable error) {
+        if (!error.getClass().getName().equals("java.lang.ThreadDeath")) {
+            Reports.exception(error);
+        }
+    }
+
+    private static boolean hasUserThreads(Thread except) {
+        for (Thread thread : Scheduler.threads()) {
+            if (thread != except && !thread.isDaemon()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void idle(long deadline) {
+        endStep("idle", deadline == Scheduler.NEVER ? -1 : deadline);
+        awaitStep();
+    }
+
+    private static void endStep(String command, long value) {
+        Disk.settle();
+        List<Object> words = new ArrayList<>(Endpoint.withUnreadData());
+        words.add(0, value);
+        Channel.send(command, words.toArray());
+    }
+
+    /** Applies dsim's events until it lets the program run. */
+    private static void awaitStep() {
+        String[] words = Channel.receive();
+        while (!words[0].equals("run")) {
+            switch (words[0]) {
+                case "typed" -> Terminal.onTyped(Channel.decode(words[1]));
+                case "end" -> throw reportThreads();
+                default -> Endpoint.onEvent(words);
+            }
+            words = Channel.receive();
+        }
+        Clock.beginStep(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
+    }
+
+    private static Error reportThreads() {
+        Terminal.SCREEN.endLine();
+        Set<String> places = new LinkedHashSet<>();
+        for (Thread thread : Scheduler.threads()) {
+            places.add(Reports.portable(Reports.place(thread.getStackTrace())));
+        }
+        places.remove("");
+        return Channel.sendLast("waiting", places.toArray());
+    }
+
+    /** Called after the shutdown hooks. */
+    @Hook(at = ENTRY, of = "java/lang/Shutdown.halt")
+    public static void onHalt(int status) {
+        if (Scheduler.hasBaton() && !Channel.isBroken()) {
+            FileOutput.endLines();
+            Terminal.SCREEN.endLine();
+            endStep("exit", status & 0xff);
+            Channel.flush();
+        }
+    }
+
+    /** Ctrl-C is meant for dsim, and just kills a node. */
+    @Hook(at = BODY, of = "java/lang/Terminator.setup")
+    public static void leaveSignalsAlone() {}
+}
