@@ -179,7 +179,6 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm-commons</artifactId>
         <version>${asm.version}</version>
-        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>com.code-intelligence</groupId>
@@ -427,6 +426,10 @@
                 <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
                 <exclude>dsim/scenarios/program/process/NodeConnection*</exclude>
                 <exclude>dsim/scenarios/python/process/CheckerProcess*</exclude>
+                <!-- The runtime of Java programs replaces threads and clocks; its launcher keeps a cache, and notices hangs. -->
+                <exclude>dsim/node/**</exclude>
+                <exclude>dsim/scenarios/jvm/Cache*</exclude>
+                <exclude>dsim/scenarios/jvm/JvmProcess*</exclude>
                 <!-- Finds files by the environment; their content is fixed by known hashes. -->
                 <exclude>dsim/algorithms/bitcoin/peer/MainBlocks*</exclude>
                 <!-- Ends a test when JUnit interrupts its thread. -->
@@ -465,6 +468,8 @@
               <excludes>
                 <exclude>dsim/scenarios/bench/**</exclude>
                 <exclude>dsim/scenarios/cli/**</exclude>
+                <!-- Says why the first run with a JDK takes longer. -->
+                <exclude>dsim/scenarios/jvm/Jdk.class</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -51,7 +51,7 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <!-- For the step of the build that compiles the simulator for browsers. -->
+    <!-- Rewrites Java programs, and classes in the step of the build that compiles the simulator for browsers. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
@@ -304,6 +304,10 @@
                 <relocation>
                   <pattern>org.jheaps.</pattern>
                   <shadedPattern>dsim.shaded.org.jheaps.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.objectweb.</pattern>
+                  <shadedPattern>dsim.shaded.org.objectweb.</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.snakeyaml.</pattern>

@@ -63,6 +63,17 @@ class PackageRulesTest {
     private static final ImmutableList<String> SHARED_GROUND =
             ImmutableList.of("dsim.algorithms.election..", "dsim.algorithms.pickle..", "dsim.algorithms.pricefeed..");
 
+    /** The runtime of Java programs. It runs in the JVM of one node, as a part of {@code java.base}. */
+    private static final String NODE = "dsim.node..";
+
+    @ArchTest
+    static final ArchRule NODES_NEED_ONLY_THE_JDK = classes()
+            .that()
+            .resideInAPackage(NODE)
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(NODE, "java..", "org.jspecify..");
+
     /** Dependencies point in one direction. */
     @ArchTest
     static final ArchRule IMPORTS_GO_ONE_WAY = importsGoOneWay();
@@ -73,8 +84,14 @@ class PackageRulesTest {
 
     /** Static fields are constants. */
     @ArchTest
-    static final ArchRule NO_MUTABLE_STATICS =
-            fields().that().areStatic().should().beFinal().because("they would carry state from one run to the next");
+    static final ArchRule NO_MUTABLE_STATICS = fields().that()
+            .areStatic()
+            .and()
+            .areDeclaredInClassesThat()
+            .resideOutsideOfPackage(NODE)
+            .should()
+            .beFinal()
+            .because("they would carry state from one run to the next");
 
     /** No identity hash codes. */
     @ArchTest

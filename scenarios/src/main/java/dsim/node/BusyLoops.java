@@ -1,6 +1,5 @@
 package dsim.node;
 
-
 /** Lets time pass for a thread that does not wait: after an amount of work, it takes a nap. The rules are those for Python. */
 public final class BusyLoops {
 

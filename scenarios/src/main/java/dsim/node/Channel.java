@@ -1,15 +1,16 @@
 package dsim.node;
 
-import java.io.FileOutputStream;
-import java.io.FileDescriptor;
-import java.util.HexFormat;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.io.InputStreamReader;
-import java.io.FileInputStream;
-import java.io.BufferedReader;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** The connection to dsim: lines of words, with texts and bytes in hexadecimal. The protocol is that of {@code channel.py}. */
 public final class Channel {
@@ -17,7 +18,8 @@ public final class Channel {
     private static final int UNSENT_MAX = 1 << 16;
 
     /** The standard streams stay free, so that nothing that the JVM prints can disturb the protocol. */
-    private static final BufferedReader IN = new BufferedReader(new InputStreamReader(new FileInputStream(descriptor(3)), ISO_8859_1));
+    private static final BufferedReader IN =
+            new BufferedReader(new InputStreamReader(new FileInputStream(descriptor(3)), ISO_8859_1));
 
     private static final FileOutputStream OUT = new FileOutputStream(descriptor(4));
     private static final StringBuilder UNSENT = new StringBuilder();

@@ -1,7 +1,7 @@
 package dsim.node;
 
-import static dsim.node.Hook.Place.CALL;
 import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.CALL;
 
 /** Virtual time. Deadlines are nanoseconds since the process began. */
 public final class Clock {
@@ -91,7 +91,10 @@ public final class Clock {
     }
 
     /** Processor time is the time since the process began, waiting included. */
-    @Hook(at = BODY, of = {"sun/management/ThreadImpl.getThreadTotalCpuTime0", "sun/management/ThreadImpl.getThreadUserCpuTime0"})
+    @Hook(
+            at = BODY,
+            of = {"sun/management/ThreadImpl.getThreadTotalCpuTime0", "sun/management/ThreadImpl.getThreadUserCpuTime0"
+            })
     public static long processorNanos() {
         return read();
     }

@@ -1,11 +1,12 @@
 package dsim.node;
 
-import java.util.List;
-import java.util.ArrayList;
 import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.CALL;
 import static dsim.node.Hook.Place.ENTRY;
 import static dsim.node.Hook.Place.RESULT;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Takes chance away from the operating system and the garbage collector. */
 public final class Entropy {
@@ -49,13 +50,22 @@ public final class Entropy {
     }
 
     /** The generators of the library take their seeds from the clock. */
-    @Hook(at = CALL, of = "java/lang/System.nanoTime", in = {"java/util/Random", "java/util/concurrent/ThreadLocalRandom", "jdk/internal/util/random/RandomSupport"})
+    @Hook(
+            at = CALL,
+            of = "java/lang/System.nanoTime",
+            in = {"java/util/Random", "java/util/concurrent/ThreadLocalRandom", "jdk/internal/util/random/RandomSupport"
+            })
     public static long draw() {
         draws += 0x9e3779b97f4a7c15L;
         return mix(draws);
     }
 
-    @Hook(at = BODY, of = {"sun/security/provider/NativePRNG$RandomIO.implNextBytes", "sun/security/provider/SeedGenerator.generateSeed"})
+    @Hook(
+            at = BODY,
+            of = {
+                "sun/security/provider/NativePRNG$RandomIO.implNextBytes",
+                "sun/security/provider/SeedGenerator.generateSeed"
+            })
     public static void fill(byte[] bytes) {
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) draw();

@@ -1,9 +1,8 @@
 package dsim.node;
 
 import java.lang.annotation.ElementType;
-import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Retention;
-
+import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**

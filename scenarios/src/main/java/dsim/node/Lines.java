@@ -1,8 +1,9 @@
 package dsim.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Reports the lines of an output, except blank ones. */
 public final class Lines extends OutputStream {

@@ -1,10 +1,11 @@
 package dsim.node;
 
-import java.util.List;
+import static dsim.node.Hook.Place.CALL;
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Iterator;
-import static java.util.Objects.requireNonNull;
-import static dsim.node.Hook.Place.CALL;
+import java.util.List;
 
 /**
  * {@code synchronized}, {@code wait} and {@code notify}, in the JDK as in the program. No real monitor is ever taken, since a
@@ -54,7 +55,9 @@ public final class Monitors {
         Task task = owner(monitor);
         task.released = monitor;
         WAITING.add(task);
-        Threads.block(() -> !WAITING.contains(task) || task.isInterrupted(), millis == 0 ? Scheduler.NEVER : Clock.afterMillis(millis));
+        Threads.block(
+                () -> !WAITING.contains(task) || task.isInterrupted(),
+                millis == 0 ? Scheduler.NEVER : Clock.afterMillis(millis));
         boolean wasNotified = !WAITING.remove(task);
         awaitFree(monitor, task);
         task.released = null;

@@ -1,6 +1,5 @@
 package dsim.node;
 
-
 /** The private fields of the JDK that the runtime uses. A JDK that lacks one is refused. */
 public enum PrivateField {
     DESCRIPTOR_NUMBER("java.io.FileDescriptor", "fd"),

@@ -1,10 +1,16 @@
 package dsim.node;
 
-import org.jspecify.annotations.Nullable;
 import static dsim.node.Hook.Place.ENTRY;
+
+import java.net.URL;
+import java.security.CodeSource;
+import org.jspecify.annotations.Nullable;
 
 /** What would reach the real machine. Native methods that nothing simulates are refused too: see {@code NativeMethods}. */
 public final class Refusals {
+
+    /** How the name of each jar with rewritten classes ends. */
+    public static final String REWRITTEN_JAR = "dsim-rewritten.jar";
 
     private Refusals() {}
 
@@ -18,12 +24,16 @@ public final class Refusals {
         throw Reports.unsupported("starting a process");
     }
 
-    @Hook(at = ENTRY, of = {"java/awt/HeadlessException.<init>", "java/awt/Toolkit.getDefaultToolkit"})
+    @Hook(
+            at = ENTRY,
+            of = {"java/awt/HeadlessException.<init>", "java/awt/Toolkit.getDefaultToolkit"})
     public static void window() {
         throw Reports.unsupported("a graphical user interface");
     }
 
-    @Hook(at = ENTRY, of = {"sun/security/ssl/TransportContext.kickstart", "sun/security/ssl/SSLServerSocketImpl.<init>"})
+    @Hook(
+            at = ENTRY,
+            of = {"sun/security/ssl/TransportContext.kickstart", "sun/security/ssl/SSLServerSocketImpl.<init>"})
     public static void tls() {
         throw Reports.unsupported("TLS");
     }
@@ -48,15 +58,16 @@ public final class Refusals {
         throw Reports.unsupported("a WatchService");
     }
 
-    @Hook(at = ENTRY, of = "sun/nio/fs/UnixNativeDispatcher.symlink")
-    public static void symbolicLink() {
-        throw Reports.unsupported("creating a symbolic link");
-    }
-
-    /** Such a class has not been rewritten. */
-    @Hook(at = ENTRY, of = "java/net/URLClassLoader.defineClass")
-    public static void foreignClass(String name) {
-        throw Reports.unsupported("loading the class " + name + " from outside the class path");
+    /** A class from another file than those in the cache has not been rewritten. */
+    @Hook(at = ENTRY, of = "java/security/SecureClassLoader.getProtectionDomain")
+    public static void foreignClass(@Nullable CodeSource source) {
+        URL location = source == null ? null : source.getLocation();
+        if (location != null
+                && !location.getProtocol().equals("jrt")
+                && !location.getPath().endsWith(REWRITTEN_JAR)) {
+            throw Reports.unsupported(
+                    "loading a class from " + location.getPath() + ", where dsim has not found it before the run,");
+        }
     }
 
     @Hook(at = ENTRY, of = "java/lang/foreign/Linker.nativeLinker", since = 21)
@@ -65,10 +76,22 @@ public final class Refusals {
     }
 
     /** The libraries that pass have only methods that are harmless or replaced. */
-    @Hook(at = ENTRY, of = {"java/lang/Runtime.loadLibrary0", "java/lang/Runtime.load0"})
+    @Hook(
+            at = ENTRY,
+            of = {"java/lang/Runtime.loadLibrary0", "java/lang/Runtime.load0"})
     public static void library(@Nullable Class<?> caller, String name) {
         boolean isHarmless = switch (name) {
-            case "net", "nio", "zip", "extnet", "rmi", "management", "management_ext", "awt", "javajpeg", "lcms" -> true;
+            case "net",
+                    "nio",
+                    "zip",
+                    "jimage",
+                    "extnet",
+                    "rmi",
+                    "management",
+                    "management_ext",
+                    "awt",
+                    "javajpeg",
+                    "lcms" -> true;
             default -> false;
         };
         if (!isHarmless || caller == null || !caller.getModule().isNamed()) {

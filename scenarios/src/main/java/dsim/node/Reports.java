@@ -1,11 +1,12 @@
 package dsim.node;
 
-import java.util.regex.Pattern;
-import java.util.Set;
+import static dsim.node.Hook.Place.RESULT;
+
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.ArrayList;
-import static dsim.node.Hook.Place.RESULT;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reports exceptions, warnings and unsupported calls to dsim, each with its place in the program. */
 public final class Reports {
@@ -94,7 +95,10 @@ public final class Reports {
             }
         }
         words.add(0, portable(place.isEmpty() ? LIBRARY : place));
-        words.add(0, portable((text.contains(cause.toString()) ? text : text + ", caused by " + cause).replaceAll("\\s+", " ")));
+        words.add(
+                0,
+                portable((text.contains(cause.toString()) ? text : text + ", caused by " + cause)
+                        .replaceAll("\\s+", " ")));
         Channel.send("exception", words.toArray());
     }
 
@@ -104,7 +108,8 @@ public final class Reports {
         List<StackTraceElement> shown = new ArrayList<>(stack.length);
         for (StackTraceElement frame : stack) {
             if (frame.getClassName().startsWith(RUNTIME + "start.MainThread")) {
-                while (!shown.isEmpty() && "java.base".equals(shown.get(shown.size() - 1).getModuleName())) {
+                while (!shown.isEmpty()
+                        && "java.base".equals(shown.get(shown.size() - 1).getModuleName())) {
                     shown.remove(shown.size() - 1);
                 }
             } else if (!frame.getClassName().startsWith(RUNTIME)) {

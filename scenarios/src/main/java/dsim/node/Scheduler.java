@@ -1,12 +1,13 @@
 package dsim.node;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.LongConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.List;
-import java.util.ArrayList;
 import static dsim.node.Hook.Place.ENTRY;
 import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one thread at a time, in virtual time. Threads are real, but each runs only while it holds the baton. The seed picks among

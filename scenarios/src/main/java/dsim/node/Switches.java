@@ -1,11 +1,11 @@
 package dsim.node;
 
-import java.util.Random;
-import java.util.Map;
 import java.util.HashMap;
-import java.util.Set;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 
 /**
  * Stops threads before a store, a call or a monitor in the program's own code, so that data races show. The seed arms a share of
@@ -33,7 +33,8 @@ public final class Switches {
 
         Place(int key, String line) {
             draws = new Random(Entropy.mix(seed + key));
-            isArmed = draws.nextDouble() < SHARES[Math.floorMod(seed, SHARES.length)] && (LINES.isEmpty() || LINES.contains(line));
+            isArmed = draws.nextDouble() < SHARES[Math.floorMod(seed, SHARES.length)]
+                    && (LINES.isEmpty() || LINES.contains(line));
         }
     }
 
@@ -65,7 +66,9 @@ public final class Switches {
                 place = new Place(key, line);
                 PLACES.put(key, place);
             }
-            if (place.isArmed && place.draws.nextDouble() * ++place.visits < STALLS_PER_PLACE && Scheduler.maySwitch()) {
+            if (place.isArmed
+                    && place.draws.nextDouble() * ++place.visits < STALLS_PER_PLACE
+                    && Scheduler.maySwitch()) {
                 stall(line, LONGEST_STALL_NANOS >> place.draws.nextInt(7));
             }
         }

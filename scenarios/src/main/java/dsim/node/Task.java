@@ -1,18 +1,20 @@
 package dsim.node;
 
-import java.util.function.BooleanSupplier;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A thread as the scheduler knows it. */
 final class Task {
 
     /** Null for the first thread until the JVM has booted. */
-    @Nullable Thread thread;
+    @Nullable
+    Thread thread;
 
     /** What it waits for, at most until the deadline. */
-    @Nullable BooleanSupplier condition;
+    @Nullable
+    BooleanSupplier condition;
 
     long deadline;
     Thread.State state = Thread.State.RUNNABLE;
@@ -25,7 +27,8 @@ final class Task {
     boolean isSuspended;
 
     /** What {@code Thread.stop} has left for it to throw. */
-    @Nullable Throwable stop;
+    @Nullable
+    Throwable stop;
 
     /** What it has done since it has last waited: see {@link BusyLoops}. */
     int work;
@@ -36,10 +39,12 @@ final class Task {
     final List<Object> monitors = new ArrayList<>();
 
     /** The monitor that it has given up in {@code wait}. */
-    @Nullable Object released;
+    @Nullable
+    Object released;
 
     /** The monitor that it waits to enter. */
-    @Nullable Object wanted;
+    @Nullable
+    Object wanted;
 
     boolean isReady() {
         return !isSuspended && (deadline <= Clock.stepTime || condition != null && condition.getAsBoolean());

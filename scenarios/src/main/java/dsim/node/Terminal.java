@@ -1,13 +1,14 @@
 package dsim.node;
 
-import java.util.ArrayDeque;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Deque;
-import java.util.Arrays;
 import java.io.InputStream;
 import java.io.PrintStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 
 /** Standard input and output. Input comes from the scenario, a line for each read, and never ends. */
 public final class Terminal {
@@ -34,7 +35,7 @@ public final class Terminal {
     private static final class Keyboard extends InputStream {
 
         private boolean isClosed;
-private boolean hasJustRead;
+        private boolean hasJustRead;
 
         @Override
         public int read() throws IOException {
@@ -67,7 +68,6 @@ private boolean hasJustRead;
             hasJustRead = false;
             return isWaiting ? TYPED.element().available() : 0;
         }
-
 
         private void requireOpen() throws IOException {
             if (isClosed) {

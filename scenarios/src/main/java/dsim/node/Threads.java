@@ -1,10 +1,11 @@
 package dsim.node;
 
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.CALL;
 import static dsim.node.Hook.Place.RETURN;
-import static dsim.node.Hook.Place.BODY;
+
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The methods of {@code Thread} and {@code LockSupport}, on which all of {@code java.util.concurrent} is built. */
 public final class Threads {

@@ -35,7 +35,8 @@ public abstract class Unsafe {
 
     public abstract void putShort(Object object, long offset, short value);
 
-    public abstract void copyMemory(@Nullable Object from, long fromOffset, @Nullable Object to, long toOffset, long bytes);
+    public abstract void copyMemory(
+            @Nullable Object from, long fromOffset, @Nullable Object to, long toOffset, long bytes);
 
     public abstract void throwException(Throwable error);
 }

@@ -1,9 +1,9 @@
 package dsim.node.disk;
 
-import dsim.node.Reports;
-import java.util.stream.Stream;
-import java.nio.file.Path;
 import dsim.node.Channel;
+import dsim.node.Reports;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,8 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
         String path = real.toString();
         if (path.equals("/dev/random") || path.equals("/dev/urandom")) {
             if (!isOpenedByJdk()) {
-                Reports.warn(path + " draws random numbers that do not follow from the seed, so the run may not replay");
+                Reports.warn(
+                        path + " draws random numbers that do not follow from the seed, so the run may not replay");
             }
         } else if (path.equals("/dev/stdin") || path.equals("/dev/tty") || path.startsWith("/dev/fd/")) {
             throw Reports.unsupported("reading " + path + " in the place of System.in");
@@ -58,7 +59,8 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
 
     /** Its generators open the devices, but {@code Entropy} keeps them from reading. */
     private static boolean isOpenedByJdk() {
-        return Stream.of(new Throwable().getStackTrace()).anyMatch(frame -> frame.getClassName().startsWith("sun.security.provider."));
+        return Stream.of(new Throwable().getStackTrace())
+                .anyMatch(frame -> frame.getClassName().startsWith("sun.security.provider."));
     }
 
     /** The names of a directory as the program sees them, in an order that does not depend on the file system. */

@@ -1,21 +1,22 @@
 package dsim.node.disk;
 
+import static java.util.Objects.requireNonNull;
+
+import dsim.node.Clock;
 import dsim.node.Reports;
-import java.security.AccessController;
 import dsim.node.Scheduler;
 import java.io.File;
-import java.util.LinkedHashSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.attribute.FileTime;
-import java.security.PrivilegedAction;
-import java.util.Set;
 import java.nio.file.Path;
-import dsim.node.Clock;
-import static java.util.Objects.requireNonNull;
+import java.nio.file.attribute.FileTime;
+import java.security.AccessController;
+import java.security.PrivilegedAction;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node's own view of the file system: copy on write, in a directory that survives a crash. The layout is that of {@code
@@ -104,7 +105,9 @@ public final class Disk {
     }
 
     private static boolean isDevice(Path path) {
-        return path.startsWith("/dev") && !path.startsWith("/dev/shm") || path.startsWith("/proc") || path.startsWith("/sys");
+        return path.startsWith("/dev") && !path.startsWith("/dev/shm")
+                || path.startsWith("/proc")
+                || path.startsWith("/sys");
     }
 
     private Path viewOf(Path absolute) {
@@ -175,7 +178,13 @@ public final class Disk {
 
     /** Whether a real path leads to a file of the user, on which the run then depends. */
     boolean isInput(Path real) {
-        return !(isOwn(real) || isDevice(real) || real.startsWith(jdk) || real.startsWith(cache) || real.startsWith("/etc") || real.startsWith("/usr")) && Files.isRegularFile(real);
+        return !(isOwn(real)
+                        || isDevice(real)
+                        || real.startsWith(jdk)
+                        || real.startsWith(cache)
+                        || real.startsWith("/etc")
+                        || real.startsWith("/usr"))
+                && Files.isRegularFile(real);
     }
 
     /** The kernel gives a file the real time when it changes. Before virtual time passes, the file gets the node's in its place. */

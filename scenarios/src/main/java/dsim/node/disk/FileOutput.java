@@ -1,19 +1,20 @@
 package dsim.node.disk;
 
-import dsim.node.Lines;
-import java.io.FileOutputStream;
-import java.io.FileDescriptor;
-import java.io.IOException;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import dsim.node.PrivateField;
-import dsim.node.Terminal;
-import java.io.RandomAccessFile;
-import dsim.node.NativeBytes;
-import dsim.node.Hook;
 import static dsim.node.Hook.Place.ENTRY;
 import static dsim.node.Hook.Place.RETURN;
+
+import dsim.node.Hook;
+import dsim.node.Lines;
+import dsim.node.NativeBytes;
+import dsim.node.PrivateField;
+import dsim.node.Terminal;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Watches what the program writes to files. dsim sees the lines of text files too, since some programs write only to a log. */
 public final class FileOutput {
@@ -116,7 +117,9 @@ public final class FileOutput {
     private static boolean isWrittenAsText() {
         for (StackTraceElement frame : new Throwable().getStackTrace()) {
             String type = frame.getClassName();
-            if (type.equals("sun.nio.cs.StreamEncoder") || type.equals("java.io.PrintStream") || frame.getMethodName().equals("writeString")) {
+            if (type.equals("sun.nio.cs.StreamEncoder")
+                    || type.equals("java.io.PrintStream")
+                    || frame.getMethodName().equals("writeString")) {
                 return true;
             }
         }

@@ -1,13 +1,14 @@
 package dsim.node.disk;
 
-import dsim.node.Reports;
-import java.io.File;
-import java.io.FileDescriptor;
-import dsim.node.Hook;
-import org.jspecify.annotations.Nullable;
 import static dsim.node.Hook.Place.ARGUMENT;
 import static dsim.node.Hook.Place.ENTRY;
 import static dsim.node.Hook.Place.RESULT;
+
+import dsim.node.Hook;
+import dsim.node.Reports;
+import java.io.File;
+import java.io.FileDescriptor;
+import org.jspecify.annotations.Nullable;
 
 /** Leads the files of {@code java.io} to the node's disk. */
 public final class IoFiles {
@@ -20,12 +21,32 @@ public final class IoFiles {
 
     private IoFiles() {}
 
-    @Hook(at = ARGUMENT, of = {SYSTEM + "hasBooleanAttributes", SYSTEM + "checkAccess", SYSTEM + "getLastModifiedTime", SYSTEM + "getLength", SYSTEM + "list", SYSTEM + "getSpace"}, in = FILE)
+    @Hook(
+            at = ARGUMENT,
+            of = {
+                SYSTEM + "hasBooleanAttributes",
+                SYSTEM + "checkAccess",
+                SYSTEM + "getLastModifiedTime",
+                SYSTEM + "getLength",
+                SYSTEM + "list",
+                SYSTEM + "getSpace"
+            },
+            in = FILE)
     public static File toRead(File file) {
         return Disk.isActive() ? new File(Access.translate(pathOf(file), false)) : file;
     }
 
-    @Hook(at = ARGUMENT, of = {SYSTEM + "delete", SYSTEM + "createDirectory", SYSTEM + "rename", SYSTEM + "setLastModifiedTime", SYSTEM + "setReadOnly", SYSTEM + "setPermission"}, in = FILE)
+    @Hook(
+            at = ARGUMENT,
+            of = {
+                SYSTEM + "delete",
+                SYSTEM + "createDirectory",
+                SYSTEM + "rename",
+                SYSTEM + "setLastModifiedTime",
+                SYSTEM + "setReadOnly",
+                SYSTEM + "setPermission"
+            },
+            in = FILE)
     public static File toChange(File file) {
         return Disk.isActive() ? new File(Access.translate(pathOf(file), true)) : file;
     }
@@ -35,7 +56,9 @@ public final class IoFiles {
         return file.getPath().isEmpty() && Runtime.version().feature() >= 25 ? "." : file.getPath();
     }
 
-    @Hook(at = ARGUMENT, of = {SYSTEM + "createFileExclusively", "java/io/FileOutputStream.open0"})
+    @Hook(
+            at = ARGUMENT,
+            of = {SYSTEM + "createFileExclusively", "java/io/FileOutputStream.open0"})
     public static String toWrite(String path) {
         return Access.translate(path, true);
     }
@@ -67,7 +90,9 @@ public final class IoFiles {
     public static @Nullable String withGivenPath(@Nullable String message) {
         Access access = Access.latest();
         boolean hasPath = access != null && message != null && message.startsWith(access.real() + " (");
-        return hasPath ? access.given() + message.substring(access.real().toString().length()) : message;
+        return hasPath
+                ? access.given() + message.substring(access.real().toString().length())
+                : message;
     }
 
     @Hook(at = RESULT, of = SYSTEM + "getLastModifiedTime", in = FILE)

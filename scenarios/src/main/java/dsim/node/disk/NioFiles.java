@@ -1,29 +1,31 @@
 package dsim.node.disk;
 
-import dsim.node.Scheduler;
-import java.nio.channels.FileChannel;
-import java.util.HashMap;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.io.IOException;
-import java.nio.channels.FileLock;
-import dsim.node.Channel;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import dsim.node.PrivateField;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Path;
-import java.util.Arrays;
-import dsim.node.Hook;
-import dsim.node.Clock;
-import java.util.Iterator;
 import static dsim.node.Hook.Place.ARGUMENT;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.CALL;
 import static dsim.node.Hook.Place.ENTRY;
-import static dsim.node.Hook.Place.RETURN;
 import static dsim.node.Hook.Place.RESULT;
-import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.RETURN;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dsim.node.Channel;
+import dsim.node.Clock;
+import dsim.node.Hook;
+import dsim.node.PrivateField;
+import dsim.node.Reports;
+import dsim.node.Scheduler;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leads the files of {@code java.nio} to the node's disk. All its system calls pass their paths through one method. A call counts
@@ -43,7 +45,18 @@ public final class NioFiles {
 
     private NioFiles() {}
 
-    @Hook(at = ENTRY, of = {CALLS + "stat", CALLS + "lstat", CALLS + "stat2|" + CALLS + "exists", CALLS + "access", CALLS + "opendir", CALLS + "realpath", CALLS + "readlink", CALLS + "statvfs"})
+    @Hook(
+            at = ENTRY,
+            of = {
+                CALLS + "stat",
+                CALLS + "lstat",
+                CALLS + "stat2|" + CALLS + "exists",
+                CALLS + "access",
+                CALLS + "opendir",
+                CALLS + "realpath",
+                CALLS + "readlink",
+                CALLS + "statvfs"
+            })
     public static void beforeReading() {
         isReading = true;
     }
@@ -64,7 +77,9 @@ public final class NioFiles {
     public static Path translate(Path path) {
         boolean isChange = !isReading;
         isReading = false;
-        return Disk.isActive() ? Path.of(Access.translate(path.toString().isEmpty() ? "." : path.toString(), isChange)) : path;
+        return Disk.isActive()
+                ? Path.of(Access.translate(path.toString().isEmpty() ? "." : path.toString(), isChange))
+                : path;
     }
 
     @Hook(at = RESULT, of = CALLS + "open0")
@@ -81,10 +96,14 @@ public final class NioFiles {
     @Hook(at = RESULT, of = CALLS + "realpath0")
     public static byte[] realPath(byte[] real) {
         Access access = Access.latest();
-        return access == null || !access.isOwn() ? real : Disk.apply(disk -> disk.absolute(access.given())).toString().getBytes(UTF_8);
+        return access == null || !access.isOwn()
+                ? real
+                : Disk.apply(disk -> disk.absolute(access.given())).toString().getBytes(UTF_8);
     }
 
-    @Hook(at = RETURN, of = {CALLS + "stat", CALLS + "lstat", CALLS + "stat2|" + CALLS + "stat"})
+    @Hook(
+            at = RETURN,
+            of = {CALLS + "stat", CALLS + "lstat", CALLS + "stat2|" + CALLS + "stat"})
     public static void afterStat(Path path, Object attributes) {
         Access access = Access.latest();
         if (access != null && !access.isOwn() && attributes != null) {
@@ -93,8 +112,19 @@ public final class NioFiles {
         }
     }
 
+    /** The disk could not tell it from its own links. */
+    @Hook(at = ENTRY, of = CALLS + "symlink")
+    public static void beforeLinking() {
+        if (Disk.isActive()) {
+            throw Reports.unsupported("creating a symbolic link");
+        }
+    }
+
     /** All times of a file are that of its last modification. */
-    @Hook(at = BODY, of = {ATTRIBUTES + "lastAccessTime", ATTRIBUTES + "creationTime", ATTRIBUTES + "ctime"}, withThis = true)
+    @Hook(
+            at = BODY,
+            of = {ATTRIBUTES + "lastAccessTime", ATTRIBUTES + "creationTime", ATTRIBUTES + "ctime"},
+            withThis = true)
     public static FileTime otherTime(BasicFileAttributes attributes) {
         return attributes.lastModifiedTime();
     }
@@ -109,7 +139,8 @@ public final class NioFiles {
     public static long afterOpeningDirectory(long handle) {
         Access access = Access.latest();
         if (access != null) {
-            String[] names = Disk.apply(disk -> Objects.requireNonNullElse(access.real().toFile().list(), new String[0]));
+            String[] names = Disk.apply(
+                    disk -> Objects.requireNonNullElse(access.real().toFile().list(), new String[0]));
             LISTINGS.put(handle, Arrays.asList(Access.visible(names)).iterator());
         }
         return handle;

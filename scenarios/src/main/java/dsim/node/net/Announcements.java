@@ -1,16 +1,17 @@
 package dsim.node.net;
 
-import java.io.ByteArrayOutputStream;
-import java.util.Map;
-import dsim.node.PrivateField;
-import java.util.IdentityHashMap;
-import java.io.FilterOutputStream;
-import java.lang.reflect.Method;
-import java.io.ObjectOutputStream;
-import dsim.node.Hook;
-import org.jspecify.annotations.Nullable;
 import static dsim.node.Hook.Place.ENTRY;
 import static dsim.node.Hook.Place.RETURN;
+
+import dsim.node.Hook;
+import dsim.node.PrivateField;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
+import java.io.ObjectOutputStream;
+import java.lang.reflect.Method;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Notices that the program serializes an object or calls a remote method, so that its message gets a name. */
 public final class Announcements {
@@ -24,7 +25,10 @@ public final class Announcements {
 
     private Announcements() {}
 
-    @Hook(at = ENTRY, of = {OBJECTS + "writeObject", OBJECTS + "writeUnshared"}, withThis = true)
+    @Hook(
+            at = ENTRY,
+            of = {OBJECTS + "writeObject", OBJECTS + "writeUnshared"},
+            withThis = true)
     public static void beforeObject(ObjectOutputStream stream, @Nullable Object object) {
         String sink = sinkOf(stream).getClass().getName();
         if (sink.startsWith("java.net.Socket") || sink.startsWith("sun.nio.ch.")) {
@@ -33,16 +37,24 @@ public final class Announcements {
     }
 
     /** The program may send the array later, from any thread and to many nodes. */
-    @Hook(at = RETURN, of = {OBJECTS + "writeObject", OBJECTS + "writeUnshared"}, withThis = true)
+    @Hook(
+            at = RETURN,
+            of = {OBJECTS + "writeObject", OBJECTS + "writeUnshared"},
+            withThis = true)
     public static void afterObject(ObjectOutputStream stream, @Nullable Object object) {
-        if (sinkOf(stream) instanceof ByteArrayOutputStream array && array.getClass() == ByteArrayOutputStream.class && array.size() > Integer.BYTES && array.size() < 1 << 16) {
+        if (sinkOf(stream) instanceof ByteArrayOutputStream array
+                && array.getClass() == ByteArrayOutputStream.class
+                && array.size() > Integer.BYTES
+                && array.size() < 1 << 16) {
             Description.of(object).report(array.toByteArray());
         }
     }
 
     /** Where the bytes go in the end; the stream itself for a nested object, and for subclasses such as that of RMI. */
     private static Object sinkOf(ObjectOutputStream stream) {
-        if (stream.getClass().getName().startsWith("sun.rmi.") || PrivateField.OBJECT_DEPTH.getInt(stream) > 0 || PrivateField.OBJECT_BLOCKS.get(stream) == null) {
+        if (stream.getClass().getName().startsWith("sun.rmi.")
+                || PrivateField.OBJECT_DEPTH.getInt(stream) > 0
+                || PrivateField.OBJECT_BLOCKS.get(stream) == null) {
             return stream;
         }
         Object sink = PrivateField.BLOCK_SINK.get(PrivateField.OBJECT_BLOCKS.get(stream));
@@ -75,6 +87,9 @@ public final class Announcements {
 
     @Hook(at = ENTRY, of = CALLS + "getResultStream")
     public static void beforeResult(boolean isSuccess) {
-        Outbox.beginMessage(isSuccess ? new Description("Return", "result of a remote call") : new Description("Throw", "exception of a remote call"));
+        Outbox.beginMessage(
+                isSuccess
+                        ? new Description("Return", "result of a remote call")
+                        : new Description("Throw", "exception of a remote call"));
     }
 }

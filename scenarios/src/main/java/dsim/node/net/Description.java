@@ -1,21 +1,21 @@
 package dsim.node.net;
 
-import dsim.node.Reports;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.TreeMap;
 import dsim.node.Channel;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.Collection;
-import java.util.StringJoiner;
-import java.util.Arrays;
+import dsim.node.Reports;
 import java.lang.reflect.Field;
-import java.util.List;
-import java.util.LinkedList;
-import java.util.Iterator;
-import java.util.ArrayList;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What a message is, for dsim's reports. It is found without running any code of the program. */
 final class Description {
@@ -40,18 +40,27 @@ final class Description {
         if (object instanceof String text) {
             return new Description("", text);
         }
-        boolean isNamed = object != null && !(object instanceof Enum || object instanceof Map || object instanceof Collection || object.getClass().isArray());
+        boolean isNamed = object != null
+                && !(object instanceof Enum
+                        || object instanceof Map
+                        || object instanceof Collection
+                        || object.getClass().isArray());
         return new Description(isNamed ? object.getClass().getSimpleName() : "", show(object, 0));
     }
 
     /** A call of a remote method. */
     static Description ofCall(String method, Object @Nullable [] arguments) {
-        return new Description(method, method + (arguments == null ? "()" : showAll(Arrays.asList(arguments), "(", ")", 1)));
+        return new Description(
+                method, method + (arguments == null ? "()" : showAll(Arrays.asList(arguments), "(", ")", 1)));
     }
 
     /** Tells dsim that a message with these bytes is this one. */
     void report(byte[] bytes) {
-        Channel.send("describe", Channel.encode(Arrays.copyOf(bytes, Math.min(bytes.length, PREFIX_BYTES))), Channel.encode(type), Reports.portable(text));
+        Channel.send(
+                "describe",
+                Channel.encode(Arrays.copyOf(bytes, Math.min(bytes.length, PREFIX_BYTES))),
+                Channel.encode(type),
+                Reports.portable(text));
     }
 
     private static String show(@Nullable Object value, int depth) {
@@ -78,7 +87,8 @@ final class Description {
     }
 
     private static boolean isBoxed(Object value) {
-        return value.getClass().getPackageName().equals("java.lang") && (value instanceof Number || value instanceof Boolean || value instanceof Character);
+        return value.getClass().getPackageName().equals("java.lang")
+                && (value instanceof Number || value instanceof Boolean || value instanceof Character);
     }
 
     private static String showAll(List<?> values, String open, String close, int depth) {
@@ -91,7 +101,8 @@ final class Description {
 
     private static String showEntries(Map<?, ?> map, int depth) {
         StringJoiner text = new StringJoiner(", ", "{", "}");
-        for (Iterator<? extends Map.Entry<?, ?>> entries = map.entrySet().iterator(); entries.hasNext() && text.length() < TEXT_MAX; ) {
+        for (Iterator<? extends Map.Entry<?, ?>> entries = map.entrySet().iterator();
+                entries.hasNext() && text.length() < TEXT_MAX; ) {
             Map.Entry<?, ?> entry = entries.next();
             text.add(show(entry.getKey(), depth) + ": " + show(entry.getValue(), depth));
         }

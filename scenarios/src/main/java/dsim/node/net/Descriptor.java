@@ -1,13 +1,13 @@
 package dsim.node.net;
 
-import java.util.Map;
+import dsim.node.BusyLoops;
 import dsim.node.PrivateField;
 import dsim.node.Scheduler;
-import dsim.node.BusyLoops;
 import java.io.FileDescriptor;
-import java.util.HashMap;
-import java.util.function.BooleanSupplier;
 import java.net.SocketException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a number of a file descriptor stands for in the simulator. The numbers are beyond those of real files. */

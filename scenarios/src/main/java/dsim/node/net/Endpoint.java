@@ -1,18 +1,18 @@
 package dsim.node.net;
 
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.TreeMap;
-import java.net.BindException;
 import dsim.node.Channel;
-import java.net.SocketOption;
-import org.jspecify.annotations.Nullable;
-import java.net.InetSocketAddress;
-import java.util.Map;
+import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketOption;
 import java.net.StandardSocketOptions;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What Linux knows of any socket: addresses and options. dsim's events change it. */
 public abstract class Endpoint extends Descriptor {
@@ -28,7 +28,9 @@ public abstract class Endpoint extends Descriptor {
     int number;
 
     InetSocketAddress local = new InetSocketAddress(Names.address(0), 0);
-    @Nullable InetSocketAddress remote;
+
+    @Nullable
+    InetSocketAddress remote;
 
     Endpoint() {}
 
@@ -74,7 +76,12 @@ public abstract class Endpoint extends Descriptor {
     }
 
     final void bind(InetAddress ip, int port) throws BindException {
-        bind(ip, port, isOn(StandardSocketOptions.SO_REUSEPORT) ? "PORT" : isOn(StandardSocketOptions.SO_REUSEADDR) ? "ADDRESS" : "NONE");
+        bind(
+                ip,
+                port,
+                isOn(StandardSocketOptions.SO_REUSEPORT)
+                        ? "PORT"
+                        : isOn(StandardSocketOptions.SO_REUSEADDR) ? "ADDRESS" : "NONE");
     }
 
     /** Takes any port, unless the socket has one. */

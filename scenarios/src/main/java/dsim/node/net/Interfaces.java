@@ -1,16 +1,17 @@
 package dsim.node.net;
 
-import java.net.NetworkInterface;
+import static dsim.node.Hook.Place.BODY;
+
+import dsim.node.Hook;
 import dsim.node.PrivateField;
-import java.util.stream.Stream;
+import dsim.node.Unsafe;
 import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
-import dsim.node.Unsafe;
-import java.net.InterfaceAddress;
-import dsim.node.Hook;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static dsim.node.Hook.Place.BODY;
 
 /** The network interfaces of a node: {@code eth0} with its own address, and {@code lo}. */
 public final class Interfaces {
@@ -22,7 +23,9 @@ public final class Interfaces {
 
     @Hook(at = BODY, of = NATIVE + "getAll")
     public static NetworkInterface[] all() throws InstantiationException {
-        return new NetworkInterface[] {create("eth0", 2, Names.own()), create(LOOPBACK, 1, Names.address(Names.LOOPBACK))};
+        return new NetworkInterface[] {
+            create("eth0", 2, Names.own()), create(LOOPBACK, 1, Names.address(Names.LOOPBACK))
+        };
     }
 
     private static NetworkInterface create(String name, int index, InetAddress address) throws InstantiationException {
@@ -30,7 +33,8 @@ public final class Interfaces {
         PrivateField.BINDING_ADDRESS.set(binding, address);
         PrivateField.BINDING_MASK.setShort(binding, (short) (address.isLoopbackAddress() ? 8 : 24));
         if (!address.isLoopbackAddress()) {
-            PrivateField.BINDING_BROADCAST.set(binding, Names.address(ByteBuffer.wrap(address.getAddress()).getInt() | 0xff));
+            PrivateField.BINDING_BROADCAST.set(
+                    binding, Names.address(ByteBuffer.wrap(address.getAddress()).getInt() | 0xff));
         }
         NetworkInterface created = (NetworkInterface) Unsafe.getUnsafe().allocateInstance(NetworkInterface.class);
         PrivateField.INTERFACE_NAME.set(created, name);
@@ -66,7 +70,9 @@ public final class Interfaces {
         return byAddress(address) != null;
     }
 
-    @Hook(at = BODY, of = {NATIVE + "isUp0", NATIVE + "supportsMulticast0"})
+    @Hook(
+            at = BODY,
+            of = {NATIVE + "isUp0", NATIVE + "supportsMulticast0"})
     public static boolean isUp() {
         return true;
     }
@@ -89,6 +95,11 @@ public final class Interfaces {
     /** A locally administered address that ends with the IP address. */
     @Hook(at = BODY, of = NATIVE + "getMacAddr0")
     public static byte @Nullable [] hardwareAddress(byte[] address, String name) {
-        return isLoopback(name) ? null : ByteBuffer.allocate(6).putShort((short) 0x0242).put(Names.own().getAddress()).array();
+        return isLoopback(name)
+                ? null
+                : ByteBuffer.allocate(6)
+                        .putShort((short) 0x0242)
+                        .put(Names.own().getAddress())
+                        .array();
     }
 }

@@ -1,14 +1,15 @@
 package dsim.node.net;
 
+import static dsim.node.Hook.Place.BODY;
+
+import dsim.node.Channel;
+import dsim.node.Clock;
+import dsim.node.Hook;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
-import dsim.node.Hook;
-import dsim.node.Clock;
-import dsim.node.Channel;
 import java.net.UnknownHostException;
-import static dsim.node.Hook.Place.BODY;
+import java.nio.ByteBuffer;
 
 /** Host names and addresses. dsim is the name service. */
 public final class Names {
@@ -39,7 +40,8 @@ public final class Names {
 
     static InetAddress address(int bits) {
         try {
-            return InetAddress.getByAddress(ByteBuffer.allocate(Integer.BYTES).putInt(bits).array());
+            return InetAddress.getByAddress(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(bits).array());
         } catch (UnknownHostException e) {
             throw new AssertionError(e);
         }
@@ -82,7 +84,9 @@ public final class Names {
     }
 
     private static String ask(byte[] address) throws UnknownHostException {
-        return address.length == Integer.BYTES ? Channel.ask("name", InetAddress.getByAddress(address).getHostAddress()) : "";
+        return address.length == Integer.BYTES
+                ? Channel.ask("name", InetAddress.getByAddress(address).getHostAddress())
+                : "";
     }
 
     /** All nodes share {@code localhost}, so all may bind names in a registry of RMI. */

@@ -1,11 +1,12 @@
 package dsim.node.net;
 
-import java.io.ByteArrayOutputStream;
-import dsim.node.Scheduler;
-import java.util.Arrays;
-import dsim.node.Channel;
-import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
+
+import dsim.node.Channel;
+import dsim.node.Scheduler;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Joins the writes that make up one message. Java writes a serialized object in many pieces, and {@code DataOutputStream} writes
@@ -50,7 +51,8 @@ final class Outbox {
         socket.isRmi |= start.equals(RMI_MAGIC);
         boolean isHeader = bytes.length == Integer.BYTES && start.equals(STREAM_MAGIC);
         Description description = isHeader ? HEADER : announcedInTurn == Scheduler.turn() ? announced : null;
-        boolean continues = description == null ? holdsSingleBytes && bytes.length == 1 : description == heldAs || heldAs == HEADER;
+        boolean continues =
+                description == null ? holdsSingleBytes && bytes.length == 1 : description == heldAs || heldAs == HEADER;
         if (holder != socket || !continues || HELD.size() + bytes.length > HELD_MAX) {
             Channel.defer(Outbox::send);
         }

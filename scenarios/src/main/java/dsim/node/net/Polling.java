@@ -1,16 +1,17 @@
 package dsim.node.net;
 
-import dsim.node.Scheduler;
-import java.io.FileDescriptor;
-import dsim.node.Unsafe;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import dsim.node.BusyLoops;
-import dsim.node.Hook;
-import dsim.node.Clock;
-import java.util.function.BooleanSupplier;
-import static dsim.node.Hook.Place.CALL;
 import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.CALL;
+
+import dsim.node.BusyLoops;
+import dsim.node.Clock;
+import dsim.node.Hook;
+import dsim.node.Scheduler;
+import dsim.node.Unsafe;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The system call {@code poll}: for one socket with a timeout, and for a selector, with the pipe that wakes it up. */
 public final class Polling {

@@ -1,19 +1,20 @@
 package dsim.node.net;
 
+import static dsim.node.Hook.Place.BODY;
+import static java.util.Objects.requireNonNull;
+
+import dsim.node.Hook;
+import dsim.node.PrivateField;
 import dsim.node.Reports;
 import java.io.FileDescriptor;
-import java.net.ProtocolFamily;
 import java.io.IOException;
-import java.net.SocketOption;
-import org.jspecify.annotations.Nullable;
-import java.net.InetSocketAddress;
-import dsim.node.PrivateField;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProtocolFamily;
+import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.util.Set;
-import dsim.node.Hook;
-import static java.util.Objects.requireNonNull;
-import static dsim.node.Hook.Place.BODY;
+import org.jspecify.annotations.Nullable;
 
 /** The system calls by which the JDK opens, connects and closes sockets. */
 public final class SocketCalls {
@@ -38,7 +39,8 @@ public final class SocketCalls {
     }
 
     @Hook(at = BODY, of = NET + "bind0")
-    public static void bind(FileDescriptor socket, boolean prefersIpv6, boolean isExclusive, InetAddress ip, int port) throws IOException {
+    public static void bind(FileDescriptor socket, boolean prefersIpv6, boolean isExclusive, InetAddress ip, int port)
+            throws IOException {
         Descriptor.of(socket, Endpoint.class).bind(requireIpv4(ip), port);
     }
 
@@ -55,7 +57,8 @@ public final class SocketCalls {
     }
 
     @Hook(at = BODY, of = NET + "accept")
-    public static int accept(FileDescriptor socket, FileDescriptor accepted, InetSocketAddress[] remote) throws IOException {
+    public static int accept(FileDescriptor socket, FileDescriptor accepted, InetSocketAddress[] remote)
+            throws IOException {
         TcpSocket listener = Descriptor.of(socket, TcpSocket.class);
         int status = listener.await(listener::isReadable);
         if (status != 0) {
@@ -114,10 +117,13 @@ public final class SocketCalls {
     }
 
     @Hook(at = BODY, of = NET + "setSocketOption")
-    public static void setOption(FileDescriptor socket, ProtocolFamily family, SocketOption<?> option, @Nullable Object value) throws IOException {
+    public static void setOption(
+            FileDescriptor socket, ProtocolFamily family, SocketOption<?> option, @Nullable Object value)
+            throws IOException {
         boolean isSize = option == StandardSocketOptions.SO_SNDBUF || option == StandardSocketOptions.SO_RCVBUF;
         if (value == null || isSize && (Integer) value < 0) {
-            throw new IllegalArgumentException(value == null ? "Invalid option value" : "Invalid send/receive buffer size");
+            throw new IllegalArgumentException(
+                    value == null ? "Invalid option value" : "Invalid send/receive buffer size");
         }
         Endpoint endpoint = Descriptor.of(socket, Endpoint.class);
         endpoint.options.put(option, value);
@@ -127,7 +133,8 @@ public final class SocketCalls {
     }
 
     @Hook(at = BODY, of = NET + "getSocketOption")
-    public static Object option(FileDescriptor socket, ProtocolFamily family, SocketOption<?> option) throws IOException {
+    public static Object option(FileDescriptor socket, ProtocolFamily family, SocketOption<?> option)
+            throws IOException {
         Endpoint endpoint = Descriptor.of(socket, Endpoint.class);
         boolean isStream = endpoint instanceof TcpSocket;
         Object byDefault = switch (option.name()) {
@@ -142,7 +149,8 @@ public final class SocketCalls {
     }
 
     @Hook(at = BODY, of = NET + "joinOrDrop4")
-    public static int joinOrDrop(boolean joins, FileDescriptor socket, int group, int via, int source) throws IOException {
+    public static int joinOrDrop(boolean joins, FileDescriptor socket, int group, int via, int source)
+            throws IOException {
         if (source != 0) {
             throw Reports.unsupported("multicast from one source");
         }
@@ -176,12 +184,22 @@ public final class SocketCalls {
         }
     }
 
-    @Hook(at = BODY, of = {"sun/nio/ch/SocketDispatcher.preClose|sun/nio/ch/UnixDispatcher.implPreClose", "sun/nio/ch/DatagramDispatcher.preClose|sun/nio/ch/UnixDispatcher.implPreClose"})
+    @Hook(
+            at = BODY,
+            of = {
+                "sun/nio/ch/SocketDispatcher.preClose|sun/nio/ch/UnixDispatcher.implPreClose",
+                "sun/nio/ch/DatagramDispatcher.preClose|sun/nio/ch/UnixDispatcher.implPreClose"
+            })
     public static void beginClose(FileDescriptor socket) throws IOException {
         Descriptor.of(socket, Descriptor.class).isClosing = true;
     }
 
-    @Hook(at = BODY, of = {"sun/nio/ch/SocketDispatcher.close|sun/nio/ch/UnixDispatcher.close", "sun/nio/ch/DatagramDispatcher.close|sun/nio/ch/UnixDispatcher.close"})
+    @Hook(
+            at = BODY,
+            of = {
+                "sun/nio/ch/SocketDispatcher.close|sun/nio/ch/UnixDispatcher.close",
+                "sun/nio/ch/DatagramDispatcher.close|sun/nio/ch/UnixDispatcher.close"
+            })
     public static void close(FileDescriptor socket) {
         if (Descriptor.remove(PrivateField.DESCRIPTOR_NUMBER.getInt(socket)) instanceof Endpoint endpoint) {
             endpoint.close();

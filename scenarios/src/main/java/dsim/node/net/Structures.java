@@ -1,10 +1,10 @@
 package dsim.node.net;
 
 import dsim.node.NativeBytes;
-import java.net.InetSocketAddress;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import dsim.node.Unsafe;
+import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 
 /** The structures of C that the JDK passes to the system calls of sockets. Pointers have 64 bits. */
 final class Structures {
@@ -47,6 +47,7 @@ final class Structures {
         fields.putShort((short) value.getPort()).put(value.getAddress().getAddress());
         NativeBytes.write(fields.flip(), address + PORT_OFFSET, fields.capacity());
         // Linux has a family of two bytes; macOS has a length and a family of one byte each
-        Unsafe.getUnsafe().putShort(address, System.getProperty("os.name").equals("Linux") ? AF_INET : (short) (AF_INET << 8));
+        Unsafe.getUnsafe()
+                .putShort(address, System.getProperty("os.name").equals("Linux") ? AF_INET : (short) (AF_INET << 8));
     }
 }

@@ -1,17 +1,17 @@
 package dsim.node.net;
 
-import dsim.node.NativeBytes;
-import java.net.ConnectException;
-import java.io.IOException;
-import java.util.Deque;
-import dsim.node.Channel;
-import java.net.SocketException;
-import java.util.ArrayDeque;
-import java.net.InetSocketAddress;
 import dsim.node.BusyLoops;
-import java.nio.ByteBuffer;
+import dsim.node.Channel;
+import dsim.node.NativeBytes;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 
 /** A connection or a listener. */
 final class TcpSocket extends Endpoint {
@@ -184,7 +184,10 @@ final class TcpSocket extends Endpoint {
         if (isShut || !failure.isEmpty()) {
             boolean isNews = !isShut && !hasEof && !hasReportedFailure;
             hasReportedFailure = true;
-            throw new IOException(!isNews ? "Broken pipe" : failure.equals("TIMED_OUT") ? "Connection timed out" : "Connection reset by peer");
+            throw new IOException(
+                    !isNews
+                            ? "Broken pipe"
+                            : failure.equals("TIMED_OUT") ? "Connection timed out" : "Connection reset by peer");
         }
     }
 
@@ -201,7 +204,8 @@ final class TcpSocket extends Endpoint {
 
     @Override
     boolean resetsAtClose() {
-        return !received.isEmpty() || options.getOrDefault(StandardSocketOptions.SO_LINGER, -1).equals(0);
+        return !received.isEmpty()
+                || options.getOrDefault(StandardSocketOptions.SO_LINGER, -1).equals(0);
     }
 
     @Override

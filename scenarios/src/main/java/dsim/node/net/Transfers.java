@@ -1,12 +1,13 @@
 package dsim.node.net;
 
-import dsim.node.NativeBytes;
-import dsim.node.BusyLoops;
-import java.io.FileDescriptor;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import dsim.node.Hook;
 import static dsim.node.Hook.Place.BODY;
+
+import dsim.node.BusyLoops;
+import dsim.node.Hook;
+import dsim.node.NativeBytes;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /** The system calls by which the JDK reads and writes sockets. */
 public final class Transfers {
@@ -19,7 +20,9 @@ public final class Transfers {
 
     private Transfers() {}
 
-    @Hook(at = BODY, of = {STREAM + "read", DATAGRAM + "read"})
+    @Hook(
+            at = BODY,
+            of = {STREAM + "read", DATAGRAM + "read"})
     public static int read(FileDescriptor socket, long address, int length) throws IOException {
         return Descriptor.of(socket, Endpoint.class).read(address, length);
     }
@@ -69,19 +72,24 @@ public final class Transfers {
         return count;
     }
 
-    @Hook(at = BODY, of = {STREAM + "write", DATAGRAM + "write"})
+    @Hook(
+            at = BODY,
+            of = {STREAM + "write", DATAGRAM + "write"})
     public static int write(FileDescriptor socket, long address, int length) throws IOException {
         return Descriptor.of(socket, Endpoint.class).write(NativeBytes.read(address, length));
     }
 
-    @Hook(at = BODY, of = {STREAM + "writev", DATAGRAM + "writev"})
+    @Hook(
+            at = BODY,
+            of = {STREAM + "writev", DATAGRAM + "writev"})
     public static long writeAll(FileDescriptor socket, long vectors, int count) throws IOException {
         return Descriptor.of(socket, Endpoint.class).write(Structures.gather(vectors, count));
     }
 
     @Hook(at = BODY, of = "sun/nio/ch/DatagramChannelImpl.send0")
     public static int send(FileDescriptor socket, long address, int length, long target) throws IOException {
-        return Descriptor.of(socket, UdpSocket.class).send(NativeBytes.read(address, length), Structures.readSocketAddress(target));
+        return Descriptor.of(socket, UdpSocket.class)
+                .send(NativeBytes.read(address, length), Structures.readSocketAddress(target));
     }
 
     @Hook(at = BODY, of = "sun/nio/ch/FileChannelImpl.transferTo0|sun/nio/ch/FileDispatcherImpl.transferTo0")

@@ -1,19 +1,20 @@
 package dsim.node.net;
 
+import static java.util.Objects.requireNonNull;
+
+import dsim.node.Channel;
 import dsim.node.NativeBytes;
 import java.io.IOException;
-import java.util.Deque;
-import dsim.node.Channel;
-import java.net.SocketException;
-import java.util.ArrayDeque;
-import java.net.InetSocketAddress;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
-import java.net.StandardSocketOptions;
-import java.util.Set;
-import java.util.HashSet;
+import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
-import static java.util.Objects.requireNonNull;
+import java.net.SocketException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 
 /** A socket for datagrams. */
 final class UdpSocket extends Endpoint {
@@ -55,7 +56,9 @@ final class UdpSocket extends Endpoint {
         }
         InetAddress peer = remote.getAddress();
         return remote.getPort() == from.getPort()
-                && (peer.equals(from.getAddress()) || peer.equals(Names.own()) || from.getAddress().isLoopbackAddress());
+                && (peer.equals(from.getAddress())
+                        || peer.equals(Names.own())
+                        || from.getAddress().isLoopbackAddress());
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dsim.node.start;
 
-import java.util.Optional;
 import dsim.node.Scheduler;
-import java.lang.reflect.Method;
-import java.lang.reflect.InvocationTargetException;
-import java.util.List;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Optional;
 
 /** The thread that calls {@code main}. It has a group of its own, so that the program counts only its threads. */
 final class MainThread extends Thread {
@@ -40,7 +40,8 @@ final class MainThread extends Thread {
             }
         } catch (ReflectiveOperationException | LinkageError e) {
             status = 1;
-            getUncaughtExceptionHandler().uncaughtException(this, e instanceof InvocationTargetException ? e.getCause() : e);
+            getUncaughtExceptionHandler()
+                    .uncaughtException(this, e instanceof InvocationTargetException ? e.getCause() : e);
         }
     }
 
@@ -53,7 +54,9 @@ final class MainThread extends Thread {
 
     /** From release 25, {@code main} may lack its parameter, and belong to an instance. */
     private void callMain(Class<?> type) throws ReflectiveOperationException {
-        Method main = findMain(type, String[].class).or(() -> findMain(type)).orElseThrow(() -> new NoSuchMethodException(className + ".main"));
+        Method main = findMain(type, String[].class)
+                .or(() -> findMain(type))
+                .orElseThrow(() -> new NoSuchMethodException(className + ".main"));
         main.setAccessible(true);
         Object instance = null;
         if (!Modifier.isStatic(main.getModifiers())) {
@@ -61,7 +64,9 @@ final class MainThread extends Thread {
             constructor.setAccessible(true);
             instance = constructor.newInstance();
         }
-        main.invoke(instance, main.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments.toArray(new String[0])});
+        main.invoke(
+                instance,
+                main.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments.toArray(new String[0])});
     }
 
     private static Optional<Method> findMain(Class<?> type, Class<?>... parameters) {

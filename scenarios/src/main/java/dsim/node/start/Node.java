@@ -1,23 +1,24 @@
 package dsim.node.start;
 
+import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.ENTRY;
+
+import dsim.node.Channel;
+import dsim.node.Clock;
+import dsim.node.Entropy;
+import dsim.node.Hook;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
-import dsim.node.disk.Disk;
-import java.util.LinkedHashSet;
-import dsim.node.disk.FileOutput;
-import dsim.node.Entropy;
-import dsim.node.Channel;
-import dsim.node.net.Endpoint;
-import dsim.node.Terminal;
-import dsim.node.net.Names;
-import java.util.Set;
 import dsim.node.Switches;
-import dsim.node.Hook;
-import dsim.node.Clock;
-import java.util.List;
+import dsim.node.Terminal;
+import dsim.node.disk.Disk;
+import dsim.node.disk.FileOutput;
+import dsim.node.net.Endpoint;
+import dsim.node.net.Names;
 import java.util.ArrayList;
-import static dsim.node.Hook.Place.ENTRY;
-import static dsim.node.Hook.Place.BODY;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /** The main class of a node's JVM: its start, the steps between which it is idle, and its exit. */
 public final class Node {

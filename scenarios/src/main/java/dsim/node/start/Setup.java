@@ -1,12 +1,13 @@
 package dsim.node.start;
 
-import java.util.Map;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import dsim.node.Channel;
-import java.util.List;
 import java.util.ArrayList;
 import java.util.HashMap;
-import static java.util.Objects.requireNonNull;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.List;
+import java.util.Map;
 
 /** What dsim tells a process before it runs: lines with a key and its values, up to an empty line. */
 final class Setup {

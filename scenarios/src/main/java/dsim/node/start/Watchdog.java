@@ -1,9 +1,9 @@
 package dsim.node.start;
 
-import dsim.node.Scheduler;
 import dsim.node.Channel;
-import java.io.File;
+import dsim.node.Scheduler;
 import dsim.node.Unsafe;
+import java.io.File;
 
 /**
  * Ends a process that hangs when dsim is killed, which it notices by the removal of its disk. This is the only thread that runs

@@ -66,7 +66,7 @@ final class ProgramChecks {
             return scope.refuse(mapping.place(), "expected one of 'prints', 'never-prints' and 'checker'");
         } else if ((nodes.isEmpty() ? scope.algorithms() : scope.algorithmsOf(nodes))
                 .stream().noneMatch(ProgramFormat::isProgram)) {
-            return scope.refuse(mapping.place(), "only Python programs print, and none of these nodes has 'python'");
+            return scope.refuse(mapping.place(), "only programs print, and none of these nodes has 'python' or 'java'");
         }
         return values.get(CHECKER).isPresent() ? checker(mapping, scope) : prints(values, nodes, mapping, scope);
     }
@@ -81,7 +81,7 @@ final class ProgramChecks {
             return scope.refuse(mapping.place(), "expected either 'node' (one of them prints) or 'each' (all of them)");
         } else if (isOfEach && !scope.algorithmsOf(nodes).stream().allMatch(ProgramFormat::isProgram)) {
             return scope.refuse(
-                    mapping.valuePlace(EACH.name()), "only Python programs print, and some of these nodes are actors");
+                    mapping.valuePlace(EACH.name()), "only programs print, and some of these nodes are actors");
         }
         Parameter<Optional<LinePattern>> key = isForbidden ? NEVER : PRINTS;
         LinePattern pattern = values.get(key).orElseThrow();

@@ -1,6 +1,7 @@
 package dsim.scenarios.compile;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -28,25 +29,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
-/** The keys of a group that runs a Python program. Reading them runs nothing. */
+/** The keys of a group that runs a program. Reading them runs nothing. */
 public final class ProgramFormat {
-
-    static final String PYTHON = "python";
 
     private static final Scalar<Template> TEMPLATE = WatchFormat.TEMPLATE;
 
     /** The most nodes of a scenario with programs. Each program is a process. */
     static final int NODES_MAX = 500;
 
-    private static final Parameter<Template> COMMAND =
-            Parameter.of(PYTHON, TEMPLATE, "a Python file and its arguments, in the place of 'run'");
+    private static final ImmutableMap<Language, Parameter<Template>> COMMANDS = ImmutableMap.of(
+            Language.PYTHON,
+                    Parameter.of(
+                            Language.PYTHON.key(), TEMPLATE, "a Python file and its arguments, in the place of 'run'"),
+            Language.JAVA,
+                    Parameter.of(
+                            Language.JAVA.key(),
+                            TEMPLATE,
+                            "a Java source file, class or jar and its arguments, in the place of 'run'"));
     private static final Parameter<String> FOLDER =
             Parameter.of(ProgramPaths.FOLDER, ValueTypes.TEXT, ".", "where the program is, from the scenario file");
     private static final Parameter<Optional<Template>> CWD = Parameter.of(
             "cwd", ValueTypes.maybe(TEMPLATE), "working directory, from 'folder' (default: that of the program)");
     private static final Parameter<ImmutableList<Template>> INPUT =
-            Parameter.of("input", ValueTypes.list(TEMPLATE), "[]", "lines for input()");
+            Parameter.of("input", ValueTypes.list(TEMPLATE), "[]", "lines for standard input");
     private static final Parameter<ProgramSettings.Writes> WRITES = Parameter.of(
             "writes",
             ValueTypes.oneOf(ProgramSettings.Writes.class),
@@ -111,8 +118,8 @@ public final class ProgramFormat {
             ValueTypes.maybe(WatchFormat.PATTERN.where(ProgramFormat::withGroup)),
             "regular expression whose first group is the type of a message");
 
+    /** The keys besides the command line. */
     public static final Parameters KEYS = Parameters.of(
-            COMMAND,
             FOLDER,
             CWD,
             INPUT,
@@ -128,6 +135,22 @@ public final class ProgramFormat {
             MESSAGE_TYPE);
 
     private ProgramFormat() {}
+
+    /** The language whose key a group has, if any. */
+    static Optional<Language> languageOf(Tree.Mapping group) {
+        return Stream.of(Language.values())
+                .filter(language -> group.value(language.key()).isPresent())
+                .findFirst();
+    }
+
+    static Parameters keys(Language language) {
+        return Parameters.of(requireNonNull(COMMANDS.get(language))).and(KEYS.all());
+    }
+
+    /** The keys of all languages. */
+    static Parameters allKeys() {
+        return new Parameters(ImmutableList.copyOf(COMMANDS.values())).and(KEYS.all());
+    }
 
     private static String place(String text) {
         checkArgument(text.matches(".+:[0-9]+"), "expected a file and a line, such as peer.py:12");
@@ -151,10 +174,16 @@ public final class ProgramFormat {
     /** The configuration of a group, after its files and placeholders have been checked for each node. */
     static Optional<ProgramSettings> config(
             Values values, Tree.Mapping mapping, ImmutableMap<Address, Integer> nodes, Scope scope) {
-        if (scope.isLive() || !scope.files().allowsPrograms()) {
+        Language language = languageOf(mapping).orElseThrow();
+        Template command = values.get(requireNonNull(COMMANDS.get(language)));
+        if (System.getProperty("os.name", "").startsWith("Windows")) {
             return scope.refuse(
-                    mapping.keyPlace(PYTHON),
-                    "Python programs run only from a scenario file, in the simulator on your own machine");
+                    mapping.keyPlace(language.key()),
+                    language.title() + " programs cannot be simulated on Windows itself: use WSL");
+        } else if (scope.isLive() || !scope.files().allowsPrograms()) {
+            return scope.refuse(
+                    mapping.keyPlace(language.key()),
+                    language.title() + " programs run only from a scenario file, in the simulator on your own machine");
         }
         String folder = ProgramPaths.rebase(mapping, FOLDER.name());
         Optional<String> path = scope.files().locate(folder);
@@ -175,16 +204,16 @@ public final class ProgramFormat {
                 .flatMap(rule -> rule.values().values().stream())
                 .toList();
         check(
-                ImmutableList.of(values.get(COMMAND)),
-                mapping.valuePlace(PYTHON),
+                ImmutableList.of(command),
+                mapping.valuePlace(language.key()),
                 nodes,
                 scope,
-                line -> Language.PYTHON.fileIn(line).ifPresent(file -> requireFile(within(folder, file), scope)));
+                line -> language.fileIn(line).ifPresent(file -> requireFile(within(folder, file), scope)));
         check(values.get(INPUT), mapping.valuePlace(INPUT.name()), nodes, scope, line -> {});
         check(facts, mapping.valuePlace(WATCH.name()), nodes, scope, fact -> {});
         return Optional.of(new ProgramSettings(
-                Language.PYTHON,
-                values.get(COMMAND),
+                language,
+                command,
                 path.get(),
                 cwd,
                 values.get(INPUT),

@@ -31,7 +31,7 @@ public final class ProgramPaths {
 
     private static List<Place> folders(Tree.Mapping scenario) {
         return scenario.mappingsIn("nodes").values().stream()
-                .filter(group -> group.value(ProgramFormat.PYTHON).isPresent())
+                .filter(group -> ProgramFormat.languageOf(group).isPresent())
                 .map(group -> new Place(group, FOLDER))
                 .toList();
     }

@@ -95,7 +95,7 @@ final class ReachFormat {
         try {
             checkArgument(
                     ProgramFormat.hasPrograms(scope),
-                    "hosts and ports are for Python programs, and no group has 'python'");
+                    "hosts and ports are for programs, and no group has 'python' or 'java'");
             nodes.forEach((node, number) -> to.accept(node, template.expand(node.host(), number)));
         } catch (IllegalArgumentException e) {
             scope.refuse(place, String.valueOf(e.getMessage()));

@@ -80,6 +80,13 @@ public record Group(
         return program.config() instanceof ProgramConfig;
     }
 
+    /** The name of the algorithm, or the language of the program. */
+    public String runs() {
+        return program.config() instanceof ProgramConfig config
+                ? config.key()
+                : algorithm().name();
+    }
+
     /** The number of nodes. */
     public int size() {
         return count.orElse(1) - without.size();

@@ -1,4 +1,8 @@
 package dsim.scenarios.model;
 
 /** Marks the configuration of a group whose nodes run programs in processes of their own, in the place of actors. */
-public interface ProgramConfig {}
+public interface ProgramConfig {
+
+    /** The key of the group that names the program, such as {@code python}. */
+    String key();
+}

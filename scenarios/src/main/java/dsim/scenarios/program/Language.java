@@ -10,6 +10,14 @@ public enum Language {
             PythonCommand command = PythonCommand.parse(commandLine);
             return command.module().isEmpty() ? Optional.of(command.file()) : Optional.empty();
         }
+    },
+    JAVA("java", "Java", ".java") {
+        @Override
+        public Optional<String> fileIn(String commandLine) {
+            JavaCommand command = JavaCommand.parse(commandLine);
+            boolean isFile = command.kind() == JavaCommand.Kind.SOURCE || command.kind() == JavaCommand.Kind.JAR;
+            return isFile ? Optional.of(command.main()) : Optional.empty();
+        }
     };
 
     private final String key;
@@ -40,7 +48,7 @@ public enum Language {
     /**
      * Parses a command line.
      *
-     * @return the file that it starts; empty if only the launcher can find it, as for a module
+     * @return the file that it starts; empty if only the launcher can find it, as for a module or a class
      * @throws IllegalArgumentException if it is no command line of this language
      */
     public abstract Optional<String> fileIn(String commandLine);

@@ -93,6 +93,11 @@ public record ProgramSettings(
                 messageType);
     }
 
+    @Override
+    public String key() {
+        return language.key();
+    }
+
     boolean has(WatchRule.Key key) {
         return watch.stream().anyMatch(rule -> rule.values().containsKey(key));
     }

@@ -270,7 +270,7 @@ public final class RunReport {
     private String title() {
         int nodes = scenario.groups().stream().mapToInt(group -> group.size()).sum();
         String groups = scenario.groups().stream()
-                .map(group -> group.name() + " runs " + group.algorithm().name())
+                .map(group -> group.name() + " runs " + group.runs())
                 .collect(Collectors.joining(", "));
         return world.mark + scenario.name() + ", seed " + scenario.seed().text() + ": " + Numbers.counted(nodes, "node")
                 + " (" + groups + "), " + time(result.virtualNanos()) + " of " + world.time + " time";

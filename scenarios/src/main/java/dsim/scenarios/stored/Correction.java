@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import dsim.algorithm.Revision;
 import dsim.codec.Transport;
 import dsim.network.TcpModel;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import java.util.Map;
 
@@ -65,7 +66,11 @@ public record Correction(String owner, Revision revision) {
     private static ImmutableMap<String, ImmutableList<Revision>> byOwner(Scenario scenario) {
         ImmutableMap.Builder<String, ImmutableList<Revision>> owners = ImmutableMap.builder();
         owners.put(DSIM, OF_DSIM);
-        scenario.algorithms().forEach(algorithm -> owners.put(algorithm.name(), algorithm.revisions()));
+        for (Group group : scenario.groups()) {
+            // the revisions of the algorithm that describes programs are those of Python
+            boolean hasRevisions = group.runs().equals(group.algorithm().name());
+            owners.put(group.runs(), hasRevisions ? group.algorithm().revisions() : ImmutableList.of());
+        }
         return owners.buildKeepingLast();
     }
 

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  *
  * @param format the version of the format that it was written in
  * @param revisions see {@link Correction#revisions}
- * @param programs the Python programs of the run, if it has any
+ * @param programs the programs of the run, if it has any
  */
 public record Origin(
         long format, Build build, ImmutableMap<String, Integer> revisions, Optional<ProgramVersion> programs) {
@@ -137,7 +137,7 @@ public record Origin(
         return causes.addAll(programChanges(scenario)).build();
     }
 
-    /** How the programs of a scenario, or Python, have changed since the file was written, one clause each. */
+    /** How the programs of a scenario, or their languages, have changed since the file was written, one clause each. */
     public ImmutableList<String> programChanges(Scenario scenario) {
         return programs.flatMap(then -> ProgramVersion.of(scenario).map(then::changesIn))
                 .orElse(ImmutableList.of());
@@ -159,7 +159,7 @@ public record Origin(
         return earlierRelease()
                         .map(release -> "dsim " + build.release() + ", commit " + release.commit())
                         .orElseGet(build::toString)
-                + programs.map(then -> ", with Python " + then.python() + " and the files as they were")
+                + programs.map(then -> ", with " + then.languagesInWords() + " and the files as they were")
                         .orElse("");
     }
 }

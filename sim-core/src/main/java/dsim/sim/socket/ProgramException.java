@@ -1,7 +1,7 @@
 package dsim.sim.socket;
 
 /** Thrown if a scenario with programs cannot be simulated. The run has no result. The message is for the user. */
-public final class ProgramException extends RuntimeException {
+public class ProgramException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 

@@ -18,16 +18,23 @@ public interface Launcher {
      *
      * @param commandLine with the placeholders replaced
      * @param hashNumber from 0; starts with different numbers should hash strings differently
-     * @param stacks a directory for the stacks of a process that does not answer
      * @param setup what the process has to know before it runs, such as its host and its disk
      */
-    record Start(
-            ProgramNode node,
-            String commandLine,
-            Seed seed,
-            int hashNumber,
-            Path stacks,
-            ImmutableMap<String, Object> setup) {}
+    record Start(ProgramNode node, String commandLine, int hashNumber, ImmutableMap<String, Object> setup) {}
+
+    /** The processes of one run. */
+    interface Session extends AutoCloseable {
+
+        /** A directory for this run, which does not outlast dsim. */
+        Path directory();
+
+        /** Starts a process, and gives it the setup. */
+        NodeProcess start(Start start) throws IOException;
+
+        /** Removes the directory. */
+        @Override
+        void close();
+    }
 
     static Launcher of(Language language) {
         return Services.LAUNCHERS.stream()
@@ -57,11 +64,7 @@ public interface Launcher {
     /**
      * Prepares a run of these nodes.
      *
-     * @return a new directory, which does not outlast dsim
      * @throws ProgramException if a program cannot start
      */
-    Path prepare(Seed seed, List<ProgramNode> nodes) throws IOException;
-
-    /** Starts a process, and gives it the setup. */
-    NodeProcess start(Start start) throws IOException;
+    Session open(Seed seed, List<ProgramNode> nodes) throws IOException;
 }

@@ -1,14 +1,18 @@
 package dsim.scenarios.program.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import dsim.actor.ByteString;
 import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.trace.Payload;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,6 +27,7 @@ final class MessageNaming {
 
     private final ProgramSettings config;
     private final ImmutableSet<String> typesInFaults;
+    private final DescribedMessages described = new DescribedMessages();
     private final Set<String> firstWords = new HashSet<>();
     private final Set<String> types = new HashSet<>();
 
@@ -44,7 +49,33 @@ final class MessageNaming {
         return types.build();
     }
 
+    /** Takes what the process says about a message that it is going to send. */
+    void describe(List<String> words) {
+        described.add(words);
+    }
+
     Payload of(byte[] bytes, boolean isDatagram) {
+        return described
+                .find(bytes)
+                .map(description -> of(description, bytes, isDatagram))
+                .orElseGet(() -> ofContent(bytes, isDatagram));
+    }
+
+    /** The pattern of the group comes first here too. The name is no part of the digest. */
+    private Payload of(DescribedMessages.Description description, byte[] bytes, boolean isDatagram) {
+        Payload ofText = ofContent(description.text().getBytes(UTF_8), isDatagram);
+        boolean hasPattern = config.messageType()
+                .filter(pattern -> !pattern.group(description.text(), 1).isEmpty())
+                .isPresent();
+        String type = description
+                .type()
+                .filter(any -> !hasPattern)
+                .map(name -> limited(name.replaceAll("\\W", "_"), types))
+                .orElse(ofText.type());
+        return new Payload(type, ofText.text(), ByteString.of(bytes), isDatagram, Payloads.UNNAMED);
+    }
+
+    private Payload ofContent(byte[] bytes, boolean isDatagram) {
         Payload plain = Payloads.of(bytes, isDatagram);
         String firstWord = limited(plain.type(), firstWords);
         String type =

@@ -40,9 +40,7 @@ final class NodeProgram implements Program {
         this.run = run;
         this.node = node;
         this.machine = machine;
-        Launcher.Start start = new Launcher.Start(
-                node, expand(node.config().command()), run.seed(), run.nextHashNumber(node), run.stacks(), setup());
-        this.process = new NodeConnection(node.launcher().start(start), STEP_LIMIT);
+        this.process = new NodeConnection(run.start(node, expand(node.config().command()), setup()), STEP_LIMIT);
         this.sockets = new SocketCalls(machine, process, run.writes(node), run.naming(node));
         this.output = new ProgramOutput(run, node, machine, this::expand);
         node.config().input().forEach(this::type);
@@ -56,6 +54,7 @@ final class NodeProgram implements Program {
                 .put(
                         "restarted",
                         String.valueOf(run.sinceFirstStart(node, machine).toNanos()))
+                .put("started", String.valueOf(machine.startedAt().toNanos()))
                 .put("preemptive", node.config().switches().arePreemptive())
                 .put("switches", node.config().switches().lines())
                 .put("edition", node.config().edition().number())

@@ -23,20 +23,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the runs of a scenario depend on besides its text and seed.
  *
- * @param python the version of the interpreter
+ * @param languages the version of each language that the programs and checkers use
  * @param files the SHA-256 of each file, by group and path, such as {@code p: bully.py}
  */
-public record ProgramVersion(String python, ImmutableSortedMap<String, String> files) {
+public record ProgramVersion(ImmutableMap<Language, String> languages, ImmutableSortedMap<String, String> files) {
 
     /**
      * The present version; empty for a scenario without programs.
      *
-     * @throws ProgramException if Python is missing, or a file cannot be read
+     * @throws ProgramException if a language is missing, or a file cannot be read
      */
     public static Optional<ProgramVersion> of(Scenario scenario) {
         if (!scenario.hasPrograms()) {
@@ -44,8 +45,12 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
         }
         SortedMap<String, String> hashes = new TreeMap<>();
         filesOf(scenario).forEach((name, file) -> hash(file).ifPresent(hash -> hashes.put(name, hash)));
-        return Optional.of(
-                new ProgramVersion(Launcher.of(Language.PYTHON).version(), ImmutableSortedMap.copyOf(hashes)));
+        Map<Language, String> languages = new TreeMap<>();
+        for (List<ProgramNode> group : groupsAndCheckers(scenario)) {
+            languages.put(
+                    group.get(0).config().language(), group.get(0).launcher().version());
+        }
+        return Optional.of(new ProgramVersion(ImmutableMap.copyOf(languages), ImmutableSortedMap.copyOf(hashes)));
     }
 
     /** The files that have a hash, by their keys in {@link #files}. */
@@ -95,17 +100,31 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
     }
 
     public ImmutableMap<String, Object> json() {
-        return ImmutableMap.of("python", python, "files", files);
+        ImmutableMap.Builder<String, Object> fields = ImmutableMap.builder();
+        languages.forEach((language, version) -> fields.put(language.key(), version));
+        return fields.put("files", files).buildOrThrow();
+    }
+
+    /** Such as {@code Python 3.11.7 and Java 17.0.15}. */
+    public String languagesInWords() {
+        return languages.entrySet().stream()
+                .map(each -> each.getKey().title() + " " + each.getValue())
+                .collect(Collectors.joining(" and "));
     }
 
     /** Parses the output of {@link #json}; empty for anything else. */
     public static Optional<ProgramVersion> parse(@Nullable Object json) {
-        if (json instanceof Map<?, ?> fields
-                && fields.get("python") instanceof String python
-                && fields.get("files") instanceof Map<?, ?> files) {
+        if (json instanceof Map<?, ?> fields && fields.get("files") instanceof Map<?, ?> files) {
+
             SortedMap<String, String> hashes = new TreeMap<>();
             files.forEach((file, hash) -> hashes.put(file.toString(), hash.toString()));
-            return Optional.of(new ProgramVersion(python, ImmutableSortedMap.copyOf(hashes)));
+            ImmutableMap.Builder<Language, String> languages = ImmutableMap.builder();
+            for (Language language : Language.values()) {
+                if (fields.get(language.key()) instanceof String version) {
+                    languages.put(language, version);
+                }
+            }
+            return Optional.of(new ProgramVersion(languages.buildOrThrow(), ImmutableSortedMap.copyOf(hashes)));
         }
         return Optional.empty();
     }
@@ -121,8 +140,8 @@ public record ProgramVersion(String python, ImmutableSortedMap<String, String> f
         difference.entriesDiffering().keySet().forEach(file -> changes.add(path(file) + " was edited"));
         difference.entriesOnlyOnLeft().keySet().forEach(file -> changes.add(path(file) + " is missing or unused"));
         difference.entriesOnlyOnRight().keySet().forEach(file -> changes.add(path(file) + " is new"));
-        if (!python.equals(now.python)) {
-            changes.add("it was recorded with Python " + python + ", and this is Python " + now.python);
+        if (!languages.equals(now.languages)) {
+            changes.add("it was recorded with " + languagesInWords() + ", and this is " + now.languagesInWords());
         }
         return changes.build().asList();
     }

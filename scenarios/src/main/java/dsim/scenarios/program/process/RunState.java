@@ -1,6 +1,9 @@
 package dsim.scenarios.program.process;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
@@ -9,6 +12,7 @@ import dsim.actor.Address;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IdleRules;
+import dsim.scenarios.program.Language;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.StepListener;
 import dsim.sim.socket.Machine;
@@ -18,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,8 +44,8 @@ public final class RunState implements AutoCloseable {
     private final ImmutableSet<String> wholeReaders;
     private final Traffic traffic;
 
-    /** One for each language. The first has the disks. */
-    private final List<Path> directories = new ArrayList<>();
+    /** The directory of the first one has the disks. */
+    private final Map<Language, Launcher.Session> sessions = new LinkedHashMap<>();
 
     /** The nodes that each warning is about. */
     private final Map<String, Set<String>> warnings = new LinkedHashMap<>();
@@ -77,8 +80,7 @@ public final class RunState implements AutoCloseable {
 
     private void prepare(Launcher launcher, List<ProgramNode> nodes) {
         try {
-            directories.add(launcher.prepare(seed, nodes));
-            Files.createDirectories(stacks());
+            sessions.put(launcher.language(), launcher.open(seed, nodes));
         } catch (IOException e) {
             throw new ProgramException(launcher.language().title() + " cannot be started: " + e.getMessage(), e);
         }
@@ -96,17 +98,22 @@ public final class RunState implements AutoCloseable {
         };
     }
 
-    Seed seed() {
-        return seed;
+    private Path directory() {
+        return sessions.values().iterator().next().directory();
+    }
+
+    NodeProcess start(ProgramNode node, String commandLine, ImmutableMap<String, Object> setup) throws IOException {
+        return requireNonNull(sessions.get(node.config().language()))
+                .start(new Launcher.Start(node, commandLine, nextHashNumber(node), setup));
     }
 
     /** Which way of hashing strings the next process of a node gets. */
-    int nextHashNumber(ProgramNode node) {
+    private int nextHashNumber(ProgramNode node) {
         return node.config().hash() == ProgramSettings.Hash.OWN ? startsWithOwnHash++ : 0;
     }
 
     Path newDirectory() throws IOException {
-        return Files.createTempDirectory(directories.get(0), "checker-");
+        return Files.createTempDirectory(directory(), "checker-");
     }
 
     /** How the writes of a node arrive at each other one. */
@@ -134,12 +141,7 @@ public final class RunState implements AutoCloseable {
     Path disk(ProgramNode node, int lost) throws IOException {
         disksLost.put(node.name(), lost);
         boolean isShared = node.config().disk() == ProgramSettings.Disk.SHARED;
-        return Files.createDirectories(directories.get(0).resolve(isShared ? "shared" : node.name() + "." + lost));
-    }
-
-    /** The directory in which a process writes its stacks, to a file that is named by its id. */
-    Path stacks() {
-        return directories.get(0).resolve("stacks");
+        return Files.createDirectories(directory().resolve(isShared ? "shared" : node.name() + "." + lost));
     }
 
     /** How far the monotonic clock of a node has advanced from its first start to the present one. */
@@ -176,6 +178,6 @@ public final class RunState implements AutoCloseable {
 
     @Override
     public void close() {
-        directories.forEach(Directories::remove);
+        sessions.values().forEach(Launcher.Session::close);
     }
 }

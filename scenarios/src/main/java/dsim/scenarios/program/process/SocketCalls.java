@@ -90,6 +90,7 @@ final class SocketCalls {
                     throw machine.limitReached(machine.self().host() + " has found no free port");
                 }
             }
+            case "describe" -> naming.describe(words);
             case "listen" -> host.listen(socket(words));
             case "connect" -> host.connect(socket(words), address(words, 1));
             case "write" -> write(socket(words), counted(words.get(1)));

@@ -10,10 +10,12 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Language;
 import dsim.scenarios.program.PythonCommand;
 import dsim.scenarios.program.process.CheckerLauncher;
+import dsim.scenarios.program.process.Directories;
 import dsim.scenarios.program.process.Launcher;
 import dsim.scenarios.program.process.NodeProcess;
 import dsim.scenarios.program.process.ProgramNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +45,28 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
     }
 
     @Override
-    public Path prepare(Seed seed, List<ProgramNode> nodes) throws IOException {
-        return Interpreter.server(seed, 0).newDirectory();
+    public Session open(Seed seed, List<ProgramNode> nodes) throws IOException {
+        Path directory = Interpreter.server(seed, 0).newDirectory();
+        Path stacks = Files.createDirectory(directory.resolve("stacks"));
+        return new Session() {
+            @Override
+            public Path directory() {
+                return directory;
+            }
+
+            @Override
+            public NodeProcess start(Start start) throws IOException {
+                return fork(start, seed, stacks);
+            }
+
+            @Override
+            public void close() {
+                Directories.remove(directory);
+            }
+        };
     }
 
-    @Override
-    public NodeProcess start(Start start) throws IOException {
+    private static NodeProcess fork(Start start, Seed seed, Path stacks) throws IOException {
         PythonNode node = new PythonNode(start.node());
         PythonCommand command = PythonCommand.parse(start.commandLine());
         ImmutableMap<String, Object> setup = ImmutableMap.<String, Object>builder()
@@ -56,13 +74,13 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
                 .put("module", command.module())
                 .put("arguments", command.arguments())
                 .put("environment", command.environment())
-                .put("stacks", start.stacks().toString())
+                .put("stacks", stacks.toString())
                 .putAll(start.setup())
                 .buildOrThrow();
         return new ShimProcess(
-                Interpreter.server(start.seed(), start.hashNumber()),
+                Interpreter.server(seed, start.hashNumber()),
                 JsonPrinter.line(setup),
-                start.stacks(),
+                stacks,
                 "the Python interpreter of " + start.node().name() + " ("
                         + node.command().file() + ")");
     }

@@ -1,0 +1,118 @@
+package dsim.scenarios.program;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What follows {@code java} in a terminal, with variables before it: options, then a source file, a class or {@code -jar FILE}, then
+ * arguments. {@code rmiregistry} may take the place of the class.
+ *
+ * @param options those that the JVM of the node gets
+ * @param main the file or the class
+ */
+public record JavaCommand(
+        ImmutableMap<String, String> environment,
+        ImmutableList<String> options,
+        ImmutableList<String> classPath,
+        Kind kind,
+        String main,
+        ImmutableList<String> arguments) {
+
+    private static final String PREVIEW = "--enable-preview";
+    private static final Pattern PASSED = Pattern.compile(
+            "-D.+|-(ea|da|enableassertions|disableassertions)(:.*)?|-X(mx|ss)[0-9]+[kKmMgG]?|--add-(opens|exports)=.+|"
+                    + PREVIEW);
+
+    /** They change only the speed. */
+    private static final Pattern IGNORED = Pattern.compile("-server|-client|-Xm[sn][0-9]+[kKmMgG]?|-XX:\\+Use\\w+GC");
+
+    /** What is started. */
+    public enum Kind {
+        SOURCE,
+        CLASS,
+        JAR,
+        REGISTRY
+    }
+
+    /**
+     * Reads a command line.
+     *
+     * @throws IllegalArgumentException if it is none
+     */
+    public static JavaCommand parse(String line) {
+        List<String> words = CommandWords.split(line);
+        ImmutableMap<String, String> environment = CommandWords.takeVariables(words);
+        List<String> options = new ArrayList<>();
+        Optional<String> classPath = Optional.ofNullable(environment.get("CLASSPATH"));
+        String word = take(words);
+        while (word.startsWith("-") && !word.equals("-jar")) {
+            if (word.matches("-cp|-classpath|--class-path")) {
+                classPath = Optional.of(take(words));
+            } else if (!IGNORED.matcher(word).matches()) {
+                String option = word.matches("--add-(opens|exports)") ? word + "=" + take(words) : word;
+                checkArgument(
+                        PASSED.matcher(option).matches(),
+                        "the option '%s' is not supported; there are -cp, -jar, -D, -ea, -Xmx, -Xss, --add-opens and --enable-preview",
+                        option);
+                options.add(option);
+            }
+            word = take(words);
+        }
+        Kind kind = kindOf(word);
+        String main = kind == Kind.JAR ? take(words) : word;
+        if (kind == Kind.REGISTRY) {
+            words.removeIf(each -> each.startsWith("-J"));
+            checkArgument(
+                    String.join(" ", words).matches("[0-9]{0,5}"), "expected a port or nothing after 'rmiregistry'");
+        }
+        String path = kind == Kind.JAR ? "" : classPath.orElse(kind == Kind.CLASS ? "." : "");
+        return new JavaCommand(
+                environment,
+                ImmutableList.copyOf(options),
+                ImmutableList.copyOf(
+                        Splitter.onPattern("[:;]").omitEmptyStrings().split(path)),
+                kind,
+                main,
+                ImmutableList.copyOf(words));
+    }
+
+    private static String take(List<String> words) {
+        checkArgument(
+                !words.isEmpty(),
+                "expected a source file or a class, such as 'Server.java 5000' or '-cp lib.jar:src Server'");
+        return words.remove(0);
+    }
+
+    private static Kind kindOf(String word) {
+        checkArgument(
+                !word.matches("java|javac|mvn|(\\./)?(gradlew?|mvnw)"),
+                "expected what follows 'java', such as 'Server.java 5000', without '%s'",
+                word);
+        checkArgument(!word.endsWith(".jar"), "write '-jar %s'", word);
+        checkArgument(!word.endsWith(".class"), "name the class without '.class'");
+        if (word.equals("-jar")) {
+            return Kind.JAR;
+        } else if (word.equals("rmiregistry")) {
+            return Kind.REGISTRY;
+        }
+        return word.endsWith(".java") ? Kind.SOURCE : Kind.CLASS;
+    }
+
+    /** Only what decides which code runs. */
+    public JavaCommand program() {
+        return new JavaCommand(
+                ImmutableMap.of(),
+                options.contains(PREVIEW) ? ImmutableList.of(PREVIEW) : ImmutableList.of(),
+                classPath,
+                kind,
+                main,
+                ImmutableList.of());
+    }
+}

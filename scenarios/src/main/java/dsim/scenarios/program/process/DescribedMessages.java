@@ -1,0 +1,93 @@
+package dsim.scenarios.program.process;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * What a process has said about the bytes that it sends. Only the sender can name a serialized object of Java or a call of RMI,
+ * since their bytes refer to earlier ones and to hashes.
+ */
+final class DescribedMessages {
+
+    private static final int KEPT = 64;
+
+    /** A length or a tag may come before the described bytes. */
+    private static final int OFFSET_MAX = 16;
+
+    /** Such as {@code Vote(term=2)}. */
+    private static final Pattern OBJECT = Pattern.compile("\\w+\\((\\w+=.*)\\)?");
+
+    private static final Pattern NESTED = Pattern.compile("\\([^()]*\\)|\\[[^\\[\\]]*\\]|\\{[^{}]*\\}");
+    private static final String VALUE = "=\"?([A-Za-z]\\w{1,31})\"?(?:,|$)";
+    private static final String TYPE_FIELD =
+            "(?:^|, )(?i:\\w*(?:type|kind|command|cmd|action|operation|opcode)|op|header|tag|flag|phase|verb|method)";
+    private static final Pattern NAMED_TYPE = Pattern.compile(TYPE_FIELD + VALUE);
+    private static final Pattern NUMBERED_TYPE = Pattern.compile(TYPE_FIELD + "=([0-9]{1,3})(?:,|$)");
+    private static final Pattern CONSTANT = Pattern.compile("=\"?([A-Z][A-Z_]{1,31})\"?(?:,|$)");
+
+    /** The name of a class that serves for all messages. */
+    private static final Pattern GENERAL =
+            Pattern.compile("(?i)\\w*(?:message|msg|packet)|request|response|payload|envelope|command|event|frame");
+
+    /**
+     * A description.
+     *
+     * @param start the first bytes of the message
+     * @param name that of the class or the method; empty for a text or a collection
+     */
+    record Description(byte[] start, String name, String text) {
+
+        /** The field that tells the objects of a class apart, or else the name. */
+        Optional<String> type() {
+            Matcher object = OBJECT.matcher(text);
+            if (name.isEmpty() || !object.matches()) {
+                return Optional.of(name).filter(Predicate.not(String::isEmpty));
+            }
+            String fields = NESTED.matcher(object.group(1)).replaceAll("()").replaceFirst("\\)$", "");
+            return find(NAMED_TYPE, fields)
+                    .or(() -> find(NUMBERED_TYPE, fields).map(number -> name + "_" + number))
+                    .or(() -> find(CONSTANT, fields)
+                            .filter(any -> GENERAL.matcher(name).matches()))
+                    .or(() -> Optional.of(name));
+        }
+
+        private static Optional<String> find(Pattern pattern, String fields) {
+            return pattern.matcher(fields)
+                    .results()
+                    .map(found -> found.group(1))
+                    .filter(value -> !value.matches("null|true|false"))
+                    .findFirst();
+        }
+
+        private boolean describes(byte[] bytes) {
+            return IntStream.rangeClosed(0, Math.min(OFFSET_MAX, bytes.length - start.length))
+                    .anyMatch(offset -> Arrays.equals(start, 0, start.length, bytes, offset, offset + start.length)
+                            && (offset == 0 || start.length > OFFSET_MAX));
+        }
+    }
+
+    private final Deque<Description> latest = new ArrayDeque<>();
+
+    /** Takes the words of the command {@code describe}. */
+    void add(List<String> words) {
+        latest.addFirst(new Description(
+                HexFormat.of().parseHex(words.get(0)),
+                NodeConnection.decode(words.get(1)),
+                NodeConnection.decode(words.get(2))));
+        if (latest.size() > KEPT) {
+            latest.removeLast();
+        }
+    }
+
+    Optional<Description> find(byte[] bytes) {
+        return latest.stream().filter(each -> each.describes(bytes)).findFirst();
+    }
+}
