@@ -80,7 +80,8 @@ public final class Refusals {
             at = ENTRY,
             of = {"java/lang/Runtime.loadLibrary0", "java/lang/Runtime.load0"})
     public static void library(@Nullable Class<?> caller, String name) {
-        boolean isHarmless = switch (name) {
+        String file = name.substring(name.lastIndexOf('/') + 1);
+        boolean isHarmless = switch (file) {
             case "net",
                     "nio",
                     "zip",
@@ -90,12 +91,13 @@ public final class Refusals {
                     "management",
                     "management_ext",
                     "awt",
+                    "libawt_headless.so",
                     "javajpeg",
                     "lcms" -> true;
             default -> false;
         };
         if (!isHarmless || caller == null || !caller.getModule().isNamed()) {
-            throw Reports.unsupported("the native library " + name.substring(name.lastIndexOf('/') + 1));
+            throw Reports.unsupported("the native library " + file);
         }
     }
 }

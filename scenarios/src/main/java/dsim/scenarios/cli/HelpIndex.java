@@ -10,6 +10,7 @@ import dsim.scenarios.compile.FaultType;
 import dsim.scenarios.compile.ProgramFormat;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Language;
 import dsim.scenarios.program.Prints;
 import dsim.scenarios.program.ProgramAlgorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -59,11 +60,16 @@ final class HelpIndex {
         }
     }
 
-    /** Adds the names of groups with {@code python:}, which is not an algorithm for {@code run:}. */
+    /** Adds the names of groups with {@code python:} or {@code java:}, which are no algorithms for {@code run:}. */
     HelpIndex withPrograms() {
         Algorithm<?, ?, ?> python = ProgramAlgorithm.ALGORITHM;
-        ImmutableList<String> of = ImmutableList.of(python.name());
+        ImmutableList<String> of = ImmutableList.of(Language.PYTHON.key(), Language.JAVA.key());
         add(Sort.ALGORITHM, python.name(), python.summary(), python.example());
+        add(
+                Sort.ALGORITHM,
+                Language.JAVA.key(),
+                "your own Java program, unchanged; 'dsim new java NAME' creates an example",
+                "nodes: {p: {java: \"Peer.java {6000+n}\", count: 4}}");
         add(ProgramAlgorithm.NO_EXCEPTION, of);
         words.add(
                 new Word(Sort.CHECK, "prints", of, Prints.DOC, "expect: [{eventually: {prints: Victory, node: p4}}]"));

@@ -46,7 +46,7 @@ final class HuntCommand implements Callable<Integer> {
             paramLabel = "A..B",
             description =
                     "Runs all these seeds, such as 1..100, and reports the failure rate; 5 is seed 5 only (default: "
-                            + SEEDS + ", for Python " + SEEDS_OF_PROGRAMS + ", until one fails).")
+                            + SEEDS + ", for programs " + SEEDS_OF_PROGRAMS + ", until one fails).")
     private Optional<String> seeds = Optional.empty();
 
     @Option(

@@ -131,6 +131,7 @@ public final class Main {
                         behind -> new Subcommands()
                                 .with("algorithm", () -> new NewAlgorithmCommand(console))
                                 .with("python", () -> new NewPythonCommand(console))
+                                .with("java", () -> new NewJavaCommand(console))
                                 .with("library", () -> new NewLibraryCommand(console))
                                 .group(
                                         behind,

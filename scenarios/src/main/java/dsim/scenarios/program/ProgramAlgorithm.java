@@ -21,7 +21,7 @@ import dsim.trace.Payload;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes groups with {@code python:} as an algorithm: their action, checks, role and narration. */
+/** Describes groups with {@code python:} or {@code java:} as an algorithm: their action, checks, role and narration. */
 public final class ProgramAlgorithm {
 
     /** The action {@code type}. */

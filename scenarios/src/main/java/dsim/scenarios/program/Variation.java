@@ -29,6 +29,11 @@ public enum Variation {
         return drawn;
     }
 
+    /** Whether the runs of programs in a language can differ in this. Java has the same hash of a string everywhere. */
+    public boolean concerns(Language language) {
+        return this != HASH || language == Language.PYTHON;
+    }
+
     /** Such as {@code thread switches, hash() in each process}. */
     public static String nouns(Collection<Variation> variations) {
         return variations.stream().map(each -> each.noun).collect(Collectors.joining(", "));

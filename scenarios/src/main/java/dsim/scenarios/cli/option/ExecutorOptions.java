@@ -47,7 +47,7 @@ public final class ExecutorOptions {
         if (cluster.isEmpty()) {
             return new LocalExecutor(jobs.count(scenario.hasPrograms()), interruption);
         } else if (scenario.hasPrograms()) {
-            throw new UsageException("Python programs run only on this machine: remove --on");
+            throw new UsageException("programs run only on this machine: remove --on");
         }
         Cluster connected = new SparkConnection(console, cluster.get()).open();
         interruption.stops(connected::close);

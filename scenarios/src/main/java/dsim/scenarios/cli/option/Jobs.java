@@ -12,7 +12,7 @@ public final class Jobs {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Number of parallel jobs (default: CPU count; twice that for Python programs).")
+            description = "Number of parallel jobs (default: CPU count; twice that for programs).")
     private Optional<Integer> asked = Optional.empty();
 
     /**

@@ -48,7 +48,7 @@ public final class LiveReport {
 
     private static LivePage page(Console console, ParseResult scenario) {
         if (scenario.orThrow().hasPrograms()) {
-            throw new UsageException("Python programs cannot run in a browser: remove --live");
+            throw new UsageException("programs cannot run in a browser: remove --live");
         }
         ImmutableSet<String> algorithms =
                 scenario.orThrow().algorithms().stream().map(Algorithm::name).collect(ImmutableSet.toImmutableSet());

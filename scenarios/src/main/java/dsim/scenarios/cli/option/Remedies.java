@@ -48,11 +48,12 @@ public final class Remedies {
             throw refusal(
                     console,
                     "'" + name
-                            + "' is Java code. dsim runs Java algorithms that are written as actors. This creates a"
-                            + " project with one:",
+                            + "' is Java code. It needs a scenario, a YAML file with a line such as nodes: {p: {java: "
+                            + String.valueOf(file.getFileName()).replace(".class", "")
+                            + ", count: 3}}. This creates an example:",
                     "new",
-                    "algorithm",
-                    "broadcast");
+                    "java",
+                    "lab");
         } else if (name.endsWith(".jar")) {
             throw refusal(console, "'" + name + "' is a jar. This lists its scenarios:", "--algorithms", name, "list");
         } else if (beginning(file).matches("(?s)\\s*(\\{\\s*\"title\"\\s*:|<!DOCTYPE html).*")) {

@@ -48,8 +48,7 @@ public record Divergence(
                 "The algorithm is not deterministic: the build that wrote this record cannot repeat it.",
                 Repetition.firstDifference(again.scenario()).orElse(""),
                 "The usual causes are random numbers or clocks that do not come from the Context, static fields,"
-                        + " threads, and the order of a HashSet or Set.of. In a Python program, it is native code that"
-                        + " draws random numbers.");
+                        + " threads, and the order of a HashSet or Set.of. In a program with sockets, it is a fact of the real machine, or native code that draws random numbers.");
     }
 
     /** Why the runs differ, as far as that is known. */

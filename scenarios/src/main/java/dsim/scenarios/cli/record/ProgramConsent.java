@@ -10,7 +10,7 @@ public final class ProgramConsent {
 
     public static final String OPTION = "--run-programs";
 
-    @Option(names = OPTION, description = "Lets a record run its Python programs, with your rights.")
+    @Option(names = OPTION, description = "Lets a record run its programs, with your rights.")
     private boolean isGiven;
 
     /**
@@ -21,7 +21,7 @@ public final class ProgramConsent {
     void require(Object file) {
         if (!isGiven) {
             throw new UsageException("'" + file
-                    + "' runs Python programs with your rights, and the simulator is no sandbox. Read them and the scenario; if you trust them, add "
+                    + "' runs programs with your rights, and the simulator is no sandbox. Read them and the scenario; if you trust them, add "
                     + OPTION);
         }
     }
