@@ -27,7 +27,8 @@ public final class NativeBytes {
     /** Moves as many bytes as there are, or fit. Returns their number. */
     public static int write(ByteBuffer from, long address, int length) {
         int count = Math.min(length, from.remaining());
-        Unsafe.getUnsafe().copyMemory(from.array(), ARRAY_OFFSET + from.position(), null, address, count);
+        Unsafe.getUnsafe()
+                .copyMemory(from.array(), ARRAY_OFFSET + from.arrayOffset() + from.position(), null, address, count);
         from.position(from.position() + count);
         return count;
     }

@@ -7,6 +7,7 @@ import java.security.CodeSource;
 import org.jspecify.annotations.Nullable;
 
 /** What would reach the real machine. Native methods that nothing simulates are refused too: see {@code NativeMethods}. */
+@SuppressWarnings("DoNotCallSuggester") // only rewritten code calls them
 public final class Refusals {
 
     /** How the name of each jar with rewritten classes ends. */

@@ -89,10 +89,10 @@ public final class IoFiles {
     @Hook(at = ARGUMENT, of = "java/io/IOException.<init>(Ljava/lang/String;)", in = "java/io/FileNotFoundException")
     public static @Nullable String withGivenPath(@Nullable String message) {
         Access access = Access.latest();
-        boolean hasPath = access != null && message != null && message.startsWith(access.real() + " (");
-        return hasPath
-                ? access.given() + message.substring(access.real().toString().length())
-                : message;
+        if (access == null || message == null || !message.startsWith(access.real() + " (")) {
+            return message;
+        }
+        return access.given() + message.substring(access.real().toString().length());
     }
 
     @Hook(at = RESULT, of = SYSTEM + "getLastModifiedTime", in = FILE)

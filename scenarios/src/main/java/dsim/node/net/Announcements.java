@@ -10,7 +10,6 @@ import java.io.FilterOutputStream;
 import java.io.ObjectOutputStream;
 import java.lang.reflect.Method;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Notices that the program serializes an object or calls a remote method, so that its message gets a name. */
@@ -21,7 +20,7 @@ public final class Announcements {
     private static final String CALLS = "sun/rmi/transport/StreamRemoteCall.";
 
     /** The call that each thread makes next. Opening a connection comes in between. */
-    private static final Map<Thread, Description> NEXT_CALLS = new IdentityHashMap<>();
+    private static final IdentityHashMap<Thread, Description> NEXT_CALLS = new IdentityHashMap<>();
 
     private Announcements() {}
 

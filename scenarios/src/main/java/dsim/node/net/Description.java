@@ -40,12 +40,14 @@ final class Description {
         if (object instanceof String text) {
             return new Description("", text);
         }
-        boolean isNamed = object != null
-                && !(object instanceof Enum
-                        || object instanceof Map
-                        || object instanceof Collection
-                        || object.getClass().isArray());
-        return new Description(isNamed ? object.getClass().getSimpleName() : "", show(object, 0));
+        if (object == null
+                || object instanceof Enum
+                || object instanceof Map
+                || object instanceof Collection
+                || object.getClass().isArray()) {
+            return new Description("", show(object, 0));
+        }
+        return new Description(object.getClass().getSimpleName(), show(object, 0));
     }
 
     /** A call of a remote method. */

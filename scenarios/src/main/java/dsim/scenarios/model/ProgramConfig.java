@@ -4,5 +4,7 @@ package dsim.scenarios.model;
 public interface ProgramConfig {
 
     /** The key of the group that names the program, such as {@code python}. */
-    String key();
+    default String key() {
+        return "program";
+    }
 }

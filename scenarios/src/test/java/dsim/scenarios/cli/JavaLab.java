@@ -1,11 +1,9 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
-import com.google.common.base.Splitter;
 import java.nio.file.Path;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A directory with Java programs and a scenario. */
 record JavaLab(Path directory) {
@@ -17,7 +15,10 @@ record JavaLab(Path directory) {
 
     /** Writes a class with the usual imports. The body of its main method begins in the first line. */
     void program(String name, String body) throws IOException {
-        write(name + ".java", "import java.io.*; import java.net.*; import java.nio.file.*; import java.util.*; public class " + name + " { public static void main(String[] args) throws Exception { " + body + " } }");
+        write(
+                name + ".java",
+                "import java.io.*; import java.net.*; import java.nio.file.*; import java.util.*; public class " + name
+                        + " { public static void main(String[] args) throws Exception { " + body + " } }");
     }
 
     /** Runs a scenario with narration, for 20 s. */
@@ -34,14 +35,5 @@ record JavaLab(Path directory) {
 
     Shell.Said dsim(String arguments) {
         return Shell.in(directory).run(Splitter.on(' ').splitToList(arguments).toArray(String[]::new));
-    }
-
-    /** Asserts the exit code, and texts of the output or of the errors, wherever their lines are broken. */
-    static void assertSays(Shell.Said said, int exitCode, String... texts) {
-        String all = (said.out() + said.err()).replaceAll("\\s+", " ");
-        assertEquals(exitCode, said.exitCode(), all);
-        for (String text : texts) {
-            assertTrue(all.contains(text), () -> "no '" + text + "' in: " + all);
-        }
     }
 }

@@ -1,23 +1,22 @@
 package dsim.scenarios.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import javax.tools.ToolProvider;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.regex.Pattern;
-import java.util.Collections;
-import org.junit.jupiter.api.BeforeEach;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import static dsim.scenarios.cli.JavaLab.assertSays;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Java programs see of the simulator, beyond what a real JVM can confirm. */
 @Tag("proof")
@@ -31,7 +30,11 @@ class JavaProgramsIT {
     }
 
     private static List<String> printed(Shell.Said said, String node) {
-        return Pattern.compile(" s  " + node + ": (.*)").matcher(said.out()).results().map(line -> line.group(1)).toList();
+        return Pattern.compile(" s  " + node + ": (.*)")
+                .matcher(said.out())
+                .results()
+                .map(line -> line.group(1))
+                .toList();
     }
 
     @Test
@@ -60,14 +63,17 @@ class JavaProgramsIT {
                 System.out.println(new Date() + " " + java.time.Instant.now().getEpochSecond() + " "
                         + new File("new").lastModified() / 1000 + " " + Files.getLastModifiedTime(Path.of("Main.java")));""");
 
-        assertSays(lab.run("nodes: {a: {java: Main.java, clock: {offset: 1h}}}"), 0, "Sat Jan 01 01:00:03 UTC 2000 946688403 946688403 2000-01-01T00:00:00Z");
+        lab.run("nodes: {a: {java: Main.java, clock: {offset: 1h}}}")
+                .assertSays(0, "Sat Jan 01 01:00:03 UTC 2000 946688403 946688403 2000-01-01T00:00:00Z");
     }
 
     @Test
     void keepsFilesThroughACrashAndShowsThemToChecks() throws IOException {
         PythonLab.assumePython();
         lab.write("log.txt", "first\n");
-        lab.write("check.py", "def check(run):\n    assert run.files('a') == {'log.txt': 'first\\nafter 1\\nafter 2\\n'}, run.files('a')");
+        lab.write(
+                "check.py",
+                "def check(run):\n    assert run.files('a') == {'log.txt': 'first\\nafter 1\\nafter 2\\n'}, run.files('a')");
         lab.program("Main", """
                 int count = Files.readAllLines(Path.of("log.txt")).size();
                 Writer log = new FileWriter(new File("log.txt").getAbsolutePath(), true);
@@ -80,7 +86,7 @@ class JavaProgramsIT {
                 faults: [{at: 2s, for: 1s, crash: a}]
                 expect: [{finally: {prints: after 2}}, {finally: {checker: check.py}}]""");
 
-        assertSays(said, 0, "a > log.txt: after 1");
+        said.assertSays(0, "a > log.txt: after 1");
         assertEquals("first\n", Files.readString(lab.directory().resolve("log.txt")));
     }
 
@@ -100,12 +106,16 @@ class JavaProgramsIT {
                 packet.setData((new Scanner(System.in).nextLine() + " " + InetAddress.getLocalHost()).getBytes());
                 socket.send(packet);""");
 
-        assertSays(lab.run("nodes: {a: {java: Main.java, host: [db, 10.9.8.7], input: [typed]}, b: {python: ask.py, start: {at: 1s}}}"), 0, "b: typed db/10.9.8.7");
+        lab.run(
+                        "nodes: {a: {java: Main.java, host: [db, 10.9.8.7], input: [typed]}, b: {python: ask.py, start: {at: 1s}}}")
+                .assertSays(0, "b: typed db/10.9.8.7");
     }
 
     @Test
     void namesSerializedObjectsAndRemoteMethods() throws IOException {
-        lab.write("Clerk.java", "public interface Clerk extends java.rmi.Remote { int deposit(int sum) throws java.rmi.RemoteException; }");
+        lab.write(
+                "Clerk.java",
+                "public interface Clerk extends java.rmi.Remote { int deposit(int sum) throws java.rmi.RemoteException; }");
         lab.write("Vote.java", "record Vote(int term) implements java.io.Serializable {}");
         lab.program("Server", """
                 Clerk clerk = sum -> sum;
@@ -120,7 +130,9 @@ class JavaProgramsIT {
                 new DatagramSocket().send(new DatagramPacket(bytes.toByteArray(), bytes.size(), InetAddress.getByName("s"), 9));
                 Thread.sleep(60_000);""");
 
-        assertSays(lab.run("nodes: {r: {java: rmiregistry}, s: {java: Server.java, start: {at: 1s}}, c: {java: Client.java, start: {at: 2s}}}"), 0, "BYE 1", "Vote 3", "bind 1", "deposit 1", "lookup 1");
+        lab.run(
+                        "nodes: {r: {java: rmiregistry}, s: {java: Server.java, start: {at: 1s}}, c: {java: Client.java, start: {at: 2s}}}")
+                .assertSays(0, "BYE 1", "Vote 3", "bind 1", "deposit 1", "lookup 1");
     }
 
     @Test
@@ -134,11 +146,12 @@ class JavaProgramsIT {
                 other.join();
                 System.out.println("counted " + count[0]);""";
         lab.program("Main", body.formatted(""));
-        assertSays(lab.run("nodes: {a: {java: Main.java}}\nexpect: [{finally: {prints: counted 160}}]"), 0);
+        lab.run("nodes: {a: {java: Main.java}}\nexpect: [{finally: {prints: counted 160}}]")
+                .assertSays(0);
 
-        assertSays(lab.dsim("hunt s.yaml --no-shrink"), 1, "counted");
+        lab.dsim("hunt s.yaml --no-shrink").assertSays(1, "counted");
         lab.program("Main", body.formatted("synchronized (count)"));
-        assertSays(lab.dsim("hunt s.yaml --seeds 1..6"), 0);
+        lab.dsim("hunt s.yaml --seeds 1..6").assertSays(0);
     }
 
     @Test
@@ -147,7 +160,8 @@ class JavaProgramsIT {
                 new Thread(() -> Integer.parseInt("x")).start();
                 while (args.length == 0) {}""");
 
-        assertSays(said, 1, "java.lang.NumberFormatException: For input string: \"x\" at Main.java:1", "Main.java:2: busy loop");
+        said.assertSays(
+                1, "java.lang.NumberFormatException: For input string: \"x\" at Main.java:1", "Main.java:2: busy loop");
     }
 
     @Test
@@ -157,7 +171,7 @@ class JavaProgramsIT {
                     return depth == 0 ? 1 : size(depth - 1) + size(depth - 1); } }
                 new Tree().size(99);""");
 
-        assertSays(said, 1, "of real time without waiting, at Main.java:2");
+        said.assertSays(1, "of real time without waiting, at Main.java:2");
     }
 
     @ParameterizedTest
@@ -170,16 +184,40 @@ class JavaProgramsIT {
             ProcessHandle.current().parent();                                    | the system call behind java.lang.ProcessHandleImpl.parent
             """)
     void refusesWhatWouldReachTheMachine(String statement, String what) throws IOException {
-        assertSays(lab.runMain("\ntry { " + statement + " } catch (Throwable e) {}"), 2, "a: Main.java:2: " + what + " is not supported");
+        lab.runMain("\ntry { " + statement + " } catch (Throwable e) {}")
+                .assertSays(2, "a: Main.java:2: " + what + " is not supported");
     }
 
     @Test
     void runsPackagesJarsAndResources() throws IOException {
-        lab.write("lib/Greeter.java", "package lib; public class Greeter { public static void main(String[] args) throws Exception { Thread.sleep(5000); System.out.println(\"hello \" + args[0]); } }");
+        lab.write(
+                "lib/Greeter.java",
+                "package lib; public class Greeter { public static void main(String[] args) throws Exception { Thread.sleep(5000); System.out.println(\"hello \" + args[0]); } }");
         Path classes = lab.directory().resolve("classes");
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", classes.toString(), lab.directory().resolve("lib/Greeter.java").toString()));
+        assertEquals(
+                0,
+                ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-d",
+                                classes.toString(),
+                                lab.directory().resolve("lib/Greeter.java").toString()));
         Files.delete(lab.directory().resolve("lib/Greeter.java"));
-        assertEquals(0, java.util.spi.ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cfe", lab.directory().resolve("lib/greeter.jar").toString(), "lib.Greeter", "-C", classes.toString(), "."));
+        assertEquals(
+                0,
+                java.util.spi.ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(
+                                System.out,
+                                System.err,
+                                "cfe",
+                                lab.directory().resolve("lib/greeter.jar").toString(),
+                                "lib.Greeter",
+                                "-C",
+                                classes.toString(),
+                                "."));
         lab.write("src/app/name.txt", "resource");
         lab.write("src/app/BrokenTest.java", "package app; class BrokenTest { org.junit.Test test; }");
         lab.write("src/app/Main.java", """
@@ -197,9 +235,10 @@ class JavaProgramsIT {
                   b: {java: "V=y -Dn=2 -cp src:classes app.Main"}
                   c: {java: -jar lib/greeter.jar jar}""");
 
-        assertSays(said, 0, "5.000 s a: hello resource1x", "5.000 s b: hello resource2y", "5.000 s c: hello jar");
+        said.assertSays(0, "5.000 s a: hello resource1x", "5.000 s b: hello resource2y", "5.000 s c: hello jar");
         assertFalse(said.out().contains("unhashed"), said.out());
-        assertSays(lab.run("nodes: {a: {java: src/app/Main.java}}"), 2, "src/app/Main.java:5: package lib does not exist", "-cp");
-        assertSays(lab.run("nodes: {a: {java: Main}}"), 2, "the class path has no class Main");
+        lab.run("nodes: {a: {java: src/app/Main.java}}")
+                .assertSays(2, "src/app/Main.java:5: package lib does not exist", "-cp");
+        lab.run("nodes: {a: {java: Main}}").assertSays(2, "the class path has no class Main");
     }
 }

@@ -1,20 +1,20 @@
 package dsim.scenarios.jvm;
 
-import java.util.stream.Collectors;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.stream.IntStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
-import java.nio.file.attribute.FileTime;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CacheTest {
 
@@ -26,14 +26,19 @@ class CacheTest {
         Cache cache = new Cache(root);
         AtomicInteger builds = new AtomicInteger();
 
-        Set<String> seen = IntStream.range(0, 8).parallel().mapToObj(any -> {
-            try {
-                Path entry = cache.get("entry", draft -> Files.writeString(draft.resolve("file"), "build " + builds.incrementAndGet()));
-                return Files.readString(entry.resolve("file"));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }).collect(Collectors.toSet());
+        Set<String> seen = IntStream.range(0, 8)
+                .parallel()
+                .mapToObj(any -> {
+                    try {
+                        Path entry = cache.get(
+                                "entry",
+                                draft -> Files.writeString(draft.resolve("file"), "build " + builds.incrementAndGet()));
+                        return Files.readString(entry.resolve("file"));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                })
+                .collect(Collectors.toSet());
 
         assertEquals(Set.of("build 1"), seen);
     }
@@ -42,7 +47,12 @@ class CacheTest {
     void keepsNothingOfAFailedBuild() throws IOException {
         Cache cache = new Cache(root);
 
-        assertThrows(IOException.class, () -> cache.get("entry", draft -> Files.readString(Files.createFile(draft.resolve("part")).resolve("missing"))));
+        assertThrows(
+                IOException.class,
+                () -> cache.get(
+                        "entry",
+                        draft -> Files.readString(
+                                Files.createFile(draft.resolve("part")).resolve("missing"))));
 
         assertEquals(List.of("entry.lock"), List.of(root.toFile().list()));
     }

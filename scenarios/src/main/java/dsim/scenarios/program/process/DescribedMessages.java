@@ -1,5 +1,6 @@
 package dsim.scenarios.program.process;
 
+import dsim.actor.ByteString;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -43,7 +44,7 @@ final class DescribedMessages {
      * @param start the first bytes of the message
      * @param name that of the class or the method; empty for a text or a collection
      */
-    record Description(byte[] start, String name, String text) {
+    record Description(ByteString start, String name, String text) {
 
         /** The field that tells the objects of a class apart, or else the name. */
         Optional<String> type() {
@@ -68,9 +69,10 @@ final class DescribedMessages {
         }
 
         private boolean describes(byte[] bytes) {
-            return IntStream.rangeClosed(0, Math.min(OFFSET_MAX, bytes.length - start.length))
-                    .anyMatch(offset -> Arrays.equals(start, 0, start.length, bytes, offset, offset + start.length)
-                            && (offset == 0 || start.length > OFFSET_MAX));
+            byte[] known = start.toByteArray();
+            int offsets = Math.min(known.length > OFFSET_MAX ? OFFSET_MAX : 0, bytes.length - known.length);
+            return IntStream.rangeClosed(0, offsets)
+                    .anyMatch(at -> Arrays.equals(known, 0, known.length, bytes, at, at + known.length));
         }
     }
 
@@ -79,7 +81,7 @@ final class DescribedMessages {
     /** Takes the words of the command {@code describe}. */
     void add(List<String> words) {
         latest.addFirst(new Description(
-                HexFormat.of().parseHex(words.get(0)),
+                ByteString.of(HexFormat.of().parseHex(words.get(0))),
                 NodeConnection.decode(words.get(1)),
                 NodeConnection.decode(words.get(2))));
         if (latest.size() > KEPT) {

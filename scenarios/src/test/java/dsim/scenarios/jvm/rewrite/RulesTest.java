@@ -1,12 +1,13 @@
 package dsim.scenarios.jvm.rewrite;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.Opcodes;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import dsim.node.Hook;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.node.Hook;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 class RulesTest {
 
@@ -16,8 +17,16 @@ class RulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a/Socket, (I)I, true", "a/Base, (IZ)I, true", "a/Other, (I)I, false", "a/Socket, (J)I, false", "a/Socket, ()I, false", "a/Socket, (I)V, false"})
-    void countsARuleAsUsedOnlyIfNameAndTypesFit(String owner, String descriptor, boolean fits) throws NoSuchMethodException {
+    @CsvSource({
+        "a/Socket, (I)I, true",
+        "a/Base, (IZ)I, true",
+        "a/Other, (I)I, false",
+        "a/Socket, (J)I, false",
+        "a/Socket, ()I, false",
+        "a/Socket, (I)V, false"
+    })
+    void countsARuleAsUsedOnlyIfNameAndTypesFit(String owner, String descriptor, boolean fits)
+            throws NoSuchMethodException {
         Rules rules = new Rules(Stream.of(RulesTest.class.getMethod("close", int.class)));
 
         rules.find(Hook.Place.BODY, owner, new MethodInsnNode(Opcodes.INVOKESTATIC, owner, "close", descriptor));

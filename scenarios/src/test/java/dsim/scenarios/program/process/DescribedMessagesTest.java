@@ -1,9 +1,11 @@
 package dsim.scenarios.program.process;
 
-import java.util.Optional;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.actor.ByteString;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DescribedMessagesTest {
 
@@ -18,6 +20,6 @@ class DescribedMessagesTest {
             put     | put("KEY", Entry(type=A))                       | put
             """)
     void takesTheTellingFieldOrTheName(String name, String text, String type) {
-        assertEquals(Optional.of(type), new DescribedMessages.Description(new byte[0], name, text).type());
+        assertEquals(Optional.of(type), new DescribedMessages.Description(ByteString.empty(), name, text).type());
     }
 }
