@@ -26,6 +26,9 @@ public final class Switches {
     /** One part in so many of the passing time returns to the budget. */
     private static final int REFILL_DIVISOR = 5;
 
+    /** How often other threads may run during a stall. With many turns, a message makes several hops meanwhile. */
+    private static final int[] TURNS = {1, 1, 1, 4, 16, 1000};
+
     private static final class Place {
         final Random draws;
         final boolean isArmed;
@@ -69,12 +72,12 @@ public final class Switches {
             if (place.isArmed
                     && place.draws.nextDouble() * ++place.visits < STALLS_PER_PLACE
                     && Scheduler.maySwitch()) {
-                stall(line, LONGEST_STALL_NANOS >> place.draws.nextInt(7));
+                stall(line, LONGEST_STALL_NANOS >> place.draws.nextInt(7), TURNS[place.draws.nextInt(TURNS.length)]);
             }
         }
     }
 
-    private static void stall(String line, long longest) {
+    private static void stall(String line, long longest, int turnsAway) {
         long began = Clock.stepTime;
         long turns = Scheduler.turns;
         budget = Math.min(LONGEST_STALL_NANOS, budget + (began - refilledAt) / REFILL_DIVISOR);
@@ -82,7 +85,7 @@ public final class Switches {
         if (longest <= budget) {
             Channel.send("preempted", Channel.encode(line));
             budget -= longest;
-            Scheduler.suspend(() -> Scheduler.turns != turns, Clock.after(longest));
+            Scheduler.suspend(() -> Scheduler.turns - turns >= turnsAway, Clock.after(longest));
             budget += Math.max(0, longest - (Clock.stepTime - began));
         } else if (Scheduler.TASKS.stream().anyMatch(task -> task != Scheduler.current && task.isReady())) {
             Channel.send("preempted", Channel.encode(line));

@@ -119,13 +119,13 @@ public final class Grading {
     /** Throws a {@link RunStoppedException} if a run was stopped. */
     private Mark hunt(Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds) {
         List<GradedRun> runs = new ArrayList<>();
-        Optional<String> obstacle = Optional.empty();
+        Optional<ProgramException> obstacle = Optional.empty();
         try {
             if (submission.lack().isEmpty()) {
                 hunt(submission, submission.varied(variations), seeds, runs);
             }
         } catch (ProgramException e) {
-            obstacle = Optional.of(String.valueOf(e.getMessage()));
+            obstacle = Optional.of(e);
         }
         return new Mark(submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty());
     }

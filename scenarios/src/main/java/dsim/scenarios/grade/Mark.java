@@ -5,9 +5,11 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.document.Status;
 import dsim.scenarios.hunt.Evidence;
+import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunSummary;
+import dsim.sim.socket.ProgramException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,7 +29,7 @@ public record Mark(
         Submission submission,
         ImmutableSet<Variation> variations,
         ImmutableList<GradedRun> runs,
-        Optional<String> obstacle,
+        Optional<ProgramException> obstacle,
         Optional<Need> need) {
 
     /**
@@ -98,7 +100,8 @@ public record Mark(
                 .or(() -> first(Kind.NOT_STARTED, run -> run.cause(GradedRun.Note.NOT_STARTED)))
                 .or(() -> first(Kind.ENDLESS, run -> run.failure(ScenarioRun.WITHIN_LIMITS)))
                 .or(() -> first(Kind.FAILED_CHECK, run -> failure(run, hasOtherWording)))
-                .or(() -> obstacle.map(text -> new Finding(Kind.NO_RESULT, runs.size(), text)))
+                .or(() -> obstacle.map(
+                        cause -> new Finding(kindOf(cause), runs.size(), String.valueOf(cause.getMessage()))))
                 .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
                 .or(() -> first(
                         Kind.OTHER_WORDING,
@@ -111,6 +114,15 @@ public record Mark(
                                 runs.stream().allMatch(run -> run.evidence().isCalm())))
                 .or(() -> first(Kind.PASSED, Mark::exit))
                 .orElse(new Finding(Kind.PASSED, 0, ""));
+    }
+
+    private Kind kindOf(ProgramException cause) {
+        if (!(cause instanceof NotStartedException start)) {
+            return Kind.NO_RESULT;
+        } else if (submission.teachers().contains(start.group())) {
+            return Kind.TEACHERS_PROGRAM;
+        }
+        return start.isDefect() ? Kind.BROKEN : Kind.NOT_STARTED;
     }
 
     private Optional<Finding> first(Kind kind, Function<GradedRun, Optional<String>> observed) {

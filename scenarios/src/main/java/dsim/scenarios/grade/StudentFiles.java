@@ -81,7 +81,7 @@ public final class StudentFiles implements ResourceLoader {
         }
         String lack = String.join(", ", missing) + (missing.size() == 1 ? " is" : " are") + " missing";
         boolean isJava = missing.stream().anyMatch(name -> name.matches(".*\\.ja(va|r)"));
-String language = isJava ? "Java" : "Python";
+        String language = isJava ? "Java" : "Python";
         try (Stream<Path> all = Files.walk(root, DEPTH_MAX)) {
             List<String> programs = all.map(file -> root.relativize(file).toString())
                     .filter(name -> Ascii.toLowerCase(name).matches(isJava ? ".*\\.ja(va|r).*" : ".*\\.py.*")
@@ -90,7 +90,8 @@ String language = isJava ? "Java" : "Python";
                     .limit(LISTED_MAX)
                     .toList();
             return Optional.of(new Submission.Lack(
-                    lack + "; the folder has " + (programs.isEmpty() ? "no " + language + " file" : String.join(", ", programs)),
+                    lack + "; the folder has "
+                            + (programs.isEmpty() ? "no " + language + " file" : String.join(", ", programs)),
                     !programs.isEmpty()));
         } catch (IOException | UncheckedIOException e) {
             return Optional.of(new Submission.Lack(lack + "; the folder cannot be read", true));

@@ -147,10 +147,10 @@ final class Compilation {
                 .limit(ERRORS_MAX)
                 .map(this::describe)
                 .collect(Collectors.joining("; "));
-        return new NotStartedException(program.command().main() + " does not compile: " + shown
-                + (shown.matches(".*package \\S+ does not exist.*")
-                        ? ". Name its jars and other directories of sources with -cp"
-                        : ""));
+        String message = program.command().main() + " does not compile: " + shown;
+        return relevant.stream().anyMatch(error -> error.getCode().equals("compiler.err.doesnt.exist"))
+                ? new NotStartedException(message + ". Name jars and other directories of sources with -cp")
+                : NotStartedException.ofDefect(message);
     }
 
     boolean hasErrors() {

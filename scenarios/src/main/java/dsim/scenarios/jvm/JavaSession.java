@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.node.start.Node;
 import dsim.scenarios.program.JavaCommand;
+import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.process.Directories;
 import dsim.scenarios.program.process.Launcher;
 import dsim.scenarios.program.process.NodeConnection;
@@ -48,12 +49,20 @@ final class JavaSession implements Launcher.Session {
             Path folder = JavaLauncher.folder(node);
             List<Object> key = ImmutableList.of(folder, command.program());
             if (!built.containsKey(key)) {
-                built.put(key, new ProgramBuilder(cache, jdk, new ClassPath(command, folder), folder).build());
+                built.put(key, build(node, command, folder));
             }
             programs.put(node.name(), built.get(key));
         }
         directory = Files.createTempDirectory("dsim-java-").toRealPath();
         cleaner = new ProcessBuilder("/bin/sh", "-c", CLEANER, directory.toString()).start();
+    }
+
+    private RewrittenProgram build(ProgramNode node, JavaCommand command, Path folder) throws IOException {
+        try {
+            return new ProgramBuilder(cache, jdk, new ClassPath(command, folder), folder).build();
+        } catch (NotStartedException e) {
+            throw e.in(node.group());
+        }
     }
 
     @Override
