@@ -66,7 +66,7 @@ class JavaLabIT {
     void saysThatAStudentsProgramDidNotStart() throws IOException {
         edit("leader = member;", "leader = \"x\";");
 
-        lab.dsim("run lab/lab.yaml").assertSays(2, "Bully.java does not compile: Bully.java:104: incompatible types");
-        lab.dsim("grade lab/lab.yaml lab").assertSays(1, "did not start", "Bully.java:104");
+        lab.dsim("run lab/lab.yaml").assertSays(2, "Bully.java does not compile: Bully.java:103: incompatible types");
+        lab.dsim("grade lab/lab.yaml lab").assertSays(1, "did not start", "Bully.java:103");
     }
 }
