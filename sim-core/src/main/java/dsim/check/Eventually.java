@@ -187,6 +187,7 @@ public final class Eventually implements Expectation {
         long decided = triggers - pending.size();
         String result = decided > 0
                 ? "worst case " + Duration.ofNanos(longestNanos).toMillis() + " ms after the " + after.word()
+                        + (pending.isEmpty() ? "" : "; the run ended before the last deadline")
                 : triggers == 0 ? "there was no " + after.word() : "the run ended before the deadline";
         return new Verdict(name, true, decided, endNanos, condition.node(), result, Optional.empty());
     }

@@ -105,4 +105,22 @@ public final class Numbers {
         }
         return value > 0 ? "∞" : "-∞";
     }
+
+    /** A time with up to four digits, such as {@code 20 ms} or {@code 1.5 s}. A non-breaking space precedes the unit. */
+    public static String seconds(double seconds) {
+        return seconds != 0 && Math.abs(seconds) < 1
+                ? significant(seconds * 1000, 4) + "\u00a0ms"
+                : significant(seconds, 4) + "\u00a0s";
+    }
+
+    /** A share with three digits, such as {@code 64.5 %}. It gets more digits rather than being rounded to 100 %. */
+    public static String percent(double share) {
+        int digits = 3;
+        while (share != 1
+                && digits < DIGITS_MIN
+                && significant(100 * share, digits).equals("100")) {
+            digits++;
+        }
+        return significant(100 * share, digits) + "\u00a0%";
+    }
 }

@@ -10,10 +10,6 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithms.pricefeed.FeedMessage;
 import dsim.algorithms.pricefeed.FeedWire;
-import dsim.check.Measurement;
-import dsim.document.Numbers;
-import java.util.OptionalDouble;
-import java.util.function.Function;
 
 /** {@code run: arbitrage}. */
 @AlgorithmProvider.Names("arbitrage")
@@ -49,8 +45,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         RATIO,
                         "share of reported cycles that contain a planted quote",
                         PlantedTruth::precision))
-                .answer(Arbitrage::answer)
-                .report("cycles-by-group", CyclesByGroup::new)
+                .report("cycles", CycleReport::new)
                 .metric(PLANTED.metric(
                         "arbitrage.recall",
                         RATIO,
@@ -91,20 +86,5 @@ public final class Arbitrage implements AlgorithmProvider {
                                 .model(FeedModel::new)
                                 .offline(QuoteFile::read))
                 .build());
-    }
-
-    private static String answer(Function<String, Measurement> metric) {
-        long found = (long) metric.apply("arbitrage.opportunities").value().orElse(0);
-        OptionalDouble recall = metric.apply("arbitrage.recall").value();
-        long quotes = (long) metric.apply("arbitrage.quotes").value().orElse(0);
-        if (found == 0) {
-            return "There is no profitable cycle in " + Numbers.counted(quotes, "valid quote") + ".";
-        }
-        return "The search finds " + Numbers.counted(found, "profitable cycle") + " in "
-                + Numbers.counted(quotes, "valid quote")
-                + (recall.isPresent()
-                        ? ", among them " + Numbers.fixed(100 * recall.getAsDouble(), 0)
-                                + "\u00a0% of the planted ones."
-                        : ".");
     }
 }

@@ -1,6 +1,8 @@
 package dsim.algorithms.arbitrage;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
@@ -12,6 +14,7 @@ import dsim.algorithms.pricefeed.Currency;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -166,14 +169,28 @@ final class LiveDetector implements LiveObserver {
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
     }
 
-    /** For the short form: one line for each opportunity. */
+    /** For the short form: one line for each cycle, however often it has become profitable. */
     private Table gains() {
-        return Table.of("", "Opportunities", opportunities)
-                .with(Column.numbers("", "found", "s"), each -> new Value.Time(each.atNanos))
-                .words("", "cycle", each -> each.cycle.route())
+        return Table.of(
+                        "",
+                        "Opportunities",
+                        Multimaps.index(opportunities, each -> each.cycle.route())
+                                .asMap()
+                                .entrySet())
                 .with(
-                        Column.numbers("", "gain", "%"),
-                        each -> Value.of(100 * (each.cycle.factor().doubleValue() - 1), 4))
+                        Column.numbers("", "first found", "s"),
+                        route -> new Value.Time(Iterables.get(route.getValue(), 0).atNanos))
+                .words("", "cycle", Map.Entry::getKey)
+                .numbers("", "times", route -> route.getValue().size())
+                .with(
+                        Column.numbers("", "best gain", "%"),
+                        route -> Numbers.significant(
+                                100
+                                        * route.getValue().stream()
+                                                .mapToDouble(each -> each.cycle.profit())
+                                                .max()
+                                                .orElseThrow(),
+                                6))
                 .build();
     }
 

@@ -22,7 +22,7 @@ faults:
 expect:
   - {always: loops-pay}
   - {eventually: feed-heard, within: 1s}
-  - {eventually: feed-heard, within: 4s, after: restart}
+  - {eventually: feed-heard, within: 4s, after: restart, says: "All detectors receive quotes again within {value} after the restart."}
   - {at: end, metric: arbitrage.precision, min: 100%}
 
 measure: [arbitrage.quotes, arbitrage.opportunities, arbitrage.recall]

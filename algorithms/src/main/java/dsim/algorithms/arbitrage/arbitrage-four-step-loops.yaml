@@ -20,7 +20,7 @@ expect:
   - {always: loops-pay}
   - {at: end, metric: arbitrage.missed, max: 5}
   - {at: end, metric: arbitrage.precision, min: 100%}
-  - {at: end, metric: arbitrage.recall, min: 85%}
+  - {at: end, metric: arbitrage.recall, min: 85%, says: "The detectors find {value} of the planted cycles."}
   - {at: end, metric: arbitrage.delay, max: 1.5s}
 
 measure: [arbitrage.quotes, arbitrage.opportunities]

@@ -159,10 +159,18 @@ public final class Bitcoin implements AlgorithmProvider {
 
     private static String answer(Function<String, Measurement> metric) {
         OptionalDouble seconds = metric.apply("fetch.duration").value();
-        long failed = (long) metric.apply("peers.failed").value().orElse(0);
+        Measurement failures = metric.apply("peers.failed");
+        long failed = (long) failures.value().orElse(0);
+        long clients = metric.apply("fetch.duration").samples();
         return (seconds.isEmpty()
                         ? "No client gets its block"
-                        : "Fetching a block takes " + Numbers.significant(seconds.getAsDouble(), 3) + "\u00a0s")
-                + (failed == 0 ? "." : ", after " + Numbers.counted(failed, "failed attempt") + ".");
+                        : (clients == 1
+                                        ? "A client gets its block after "
+                                        : clients + " clients get their blocks within ")
+                                + Numbers.seconds(seconds.getAsDouble()))
+                + (failed == 0
+                        ? "."
+                        : "; " + Numbers.counted(failed, "attempt") + (failed == 1 ? " fails (" : " fail (")
+                                + String.join(", ", failures.parts().keySet()) + ").");
     }
 }

@@ -39,7 +39,7 @@ nodes:
 expect:
   - {sometimes: tampered-taken}
   - {at: end, metric: tampered.spread, min: 8, max: 8}
-  - {at: end, metric: tampered.left, max: 0}
+  - {at: end, metric: tampered.left, max: 0, says: "No node keeps a tampered block in its best chain."}
   - {at: end, metric: best-blocks, min: 1, max: 1}
 
 measure: [blocks.relayed, hops, tampered.spread, tampered.left]

@@ -6,8 +6,8 @@ question: >
 expected: >
   Each follower probes the leader once a second and waits 1.5 s for the answer, then 1.5 s for answers to its election: the second
   highest node leads 2.5 s to 4 s after the crash. A lost message causes a false alarm or another election, and a few more seconds
-  without agreement. The old leader has the highest id and takes over as soon as it restarts. About one seed in 10,000 fails (4
-  of the first 30,000, such as 10152): if both its announcement and the next probe are lost, two nodes may lead for more than 4 s.
+  without agreement. The old leader has the highest id and takes over as soon as it restarts. About one seed in 10,000 fails,
+  such as 10152: if both its announcement and the next probe are lost, two nodes may lead for more than 4 s.
 
 seed: 42
 stop: {at: 45s}

@@ -36,6 +36,7 @@ faults:
 
 expect:
   - {always: lower-never-leads}
-  - {eventually: leader-agreed, within: 12s, after: clock}
+  - {eventually: leader-agreed, within: 12s, after: clock,
+     says: "After the jump of the clock, all nodes agree on a leader in time."}
 
 measure: [election.messages, election.duration, election.count]

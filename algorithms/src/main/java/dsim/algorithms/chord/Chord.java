@@ -190,10 +190,9 @@ public final class Chord implements AlgorithmProvider {
         double failures = metric.apply("chord.failures").value().orElse(0);
         return hops.value().isEmpty()
                 ? ""
-                : "A lookup takes " + Numbers.significant(hops.value().getAsDouble(), 3) + " hops on average, and "
-                        + (failures == 0
-                                ? "every one finds"
-                                : Numbers.significant(100 * failures, 2) + "\u00a0% of them miss")
+                : "A lookup takes " + Numbers.significant(hops.value().getAsDouble(), 3)
+                        + " hops on average, without the one to the owner. "
+                        + (failures == 0 ? "All lookups find" : Numbers.percent(failures) + " of the lookups miss")
                         + " the owner of the key.";
     }
 }

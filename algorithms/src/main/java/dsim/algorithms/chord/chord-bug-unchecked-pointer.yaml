@@ -23,4 +23,5 @@ faults:
   - {at: 8s, crash: {pick: 1, of: n}}
 
 expect:
-  - {eventually: one-ring, within: 2.6s, after: crash}
+  - {eventually: one-ring, within: 2.6s, after: crash,
+     says: "In this run, the ring survives the crashes; 'dsim hunt chord-bug-unchecked-pointer' finds the bug."}

@@ -25,6 +25,6 @@ expect:
   - {finally: successors-right}
   - {finally: keys-at-their-owner}
   - {always: lookups-right}
-  - {linearizable: map}
+  - {linearizable: map, says: "Every read that is answered returns the latest value of its key."}
 
 measure: [chord.path-length, chord.keys, chord.maintenance]

@@ -6,11 +6,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
-import dsim.check.Measurement;
-import dsim.document.Numbers;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Clock synchronization: {@code time-server}, {@code cristian}, {@code berkeley}, and the Berkeley programs of a course. */
@@ -137,7 +133,7 @@ public final class Clocks implements AlgorithmProvider {
                         MILLISECONDS,
                         "true offset of each clock at the end; the value is the largest, without its sign",
                         TrueClocks::offsets))
-                .answer(Clocks::answer)
+                .reportOfAggregates("clock-answer", run -> new ClockAnswer(run.of(CLOCKS)))
                 .metric(CLOCKS.metric(
                         "clock.skew",
                         MILLISECONDS,
@@ -166,21 +162,5 @@ public final class Clocks implements AlgorithmProvider {
                         MILLISECONDS,
                         "mean absolute error of the estimates that clocks were corrected by",
                         EstimateErrors::errors));
-    }
-
-    private static String answer(Function<String, Measurement> metric) {
-        OptionalDouble skew = metric.apply("clock.skew").value();
-        return skew.isEmpty()
-                ? ""
-                : "After their first corrections, the clocks differ by at most " + time(skew.getAsDouble())
-                        + ". At the end, they are up to "
-                        + time(metric.apply("clock.offset").value().orElse(0))
-                        + " off the true time.";
-    }
-
-    private static String time(double millis) {
-        return millis < 1000
-                ? Numbers.significant(millis, 4) + "\u00a0ms"
-                : Numbers.significant(millis / 1000, 4) + "\u00a0s";
     }
 }

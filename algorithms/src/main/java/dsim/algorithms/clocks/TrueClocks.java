@@ -8,6 +8,7 @@ import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
@@ -76,6 +77,11 @@ public final class TrueClocks implements TraceSink {
                 restarted.add(event.node());
             }
         }
+    }
+
+    /** The last reading of each running clock. */
+    Map<Address, Reading> latest() {
+        return Collections.unmodifiableMap(latest);
     }
 
     private void forget(Address node) {

@@ -16,7 +16,7 @@ nodes:
   client: {run: cristian, params: {tries: 16}}
 
 expect:
-  - {always: within-bound}
+  - {always: within-bound, says: "The error of each estimate is within the bound that the client computes."}
   - {at: end, metric: clock.skew, min: 39999us, max: 40001us}
 
 measure: [clock.error]

@@ -22,7 +22,8 @@ nodes:
 
 expect:
   - {always: within-bound}
-  - {always: clocks-within-bound}
+  - {always: clocks-within-bound,
+     says: "Each clock is within its claimed bound, so the order of two time stamps is certain if they differ by more than both bounds together."}
   - {at: end, metric: clock.bound, max: 70ms}
   - {at: end, metric: clock.skew, max: 39ms}
 

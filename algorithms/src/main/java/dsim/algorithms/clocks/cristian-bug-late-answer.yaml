@@ -1,8 +1,7 @@
 scenario: cristian-bug-late-answer
 format: 1
 question: >
-  An exercise. Clients ask a server for its time, again and again. No estimate should be further off than its bound, however slow the
-  network is. These clients have a bug: when does it show?
+  An exercise. No estimate of the time of a server should be further off than its bound. These clients have a bug: when does it show?
 expected: >
   Every estimate is within its bound. With nodes.c.params.bug=none it is; now one seed in twenty fails.
 
@@ -21,4 +20,4 @@ nodes:
 chaos: {kinds: [crash, pause, loss, slow], faults: 1..4, for: 20ms..2s}
 
 expect:
-  - {always: within-bound}
+  - {always: within-bound, says: "In this run, every estimate is within its bound; 'dsim hunt cristian-bug-late-answer' finds the bug."}

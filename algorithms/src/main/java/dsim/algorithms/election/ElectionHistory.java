@@ -69,6 +69,11 @@ public final class ElectionHistory implements TraceSink {
         return ImmutableList.copyOf(elections);
     }
 
+    /** Why the nodes do not agree at present, if the timeline of leaders does not show it. */
+    Optional<String> disagreement() {
+        return leadership.disagreement();
+    }
+
     /** A statement for each of the first undisturbed elections among n nodes that has a prediction. */
     public ImmutableList<String> statements(int n, Function<ObservedElection, Optional<Prediction>> theory) {
         return elections.stream()
@@ -131,7 +136,9 @@ public final class ElectionHistory implements TraceSink {
         } else if (event.subject() instanceof Withdrew) {
             onFault(event);
         } else if (event.subject() instanceof LeaderLost lost) {
-            begin(event, "misses leader " + lost.leader());
+            int before = elections.size();
+            ObservedElection election = begin(event, "misses leader " + leadership.nameOf(lost.leader()));
+            election.isFalseAlarm |= elections.size() > before && leadership.leads(lost.leader());
         } else if (event.subject() instanceof ElectionStarted) {
             ObservedElection election = begin(event, "starts an election");
             election.holders.add(event.node());

@@ -47,7 +47,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
 
     @Override
     public Optional<String> apply(TraceEvent event) {
-        String process = "process " + name(event.node());
+        String process = name(event.node());
         return switch (event.kind()) {
             case SEND ->
                 word(event.subject())
@@ -73,10 +73,17 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         return Optional.ofNullable(words.get(message.getClass())).map(name -> name + content.apply(message));
     }
 
-    /** The id of a node; its name until it has joined. */
-    private String name(Address node) {
-        ProcessId id = ids.get(node);
-        return id == null ? node.host() : id.toString();
+    private static String name(Address node) {
+        return node.name();
+    }
+
+    /** The name of the node with an id; the id itself for a member of another program. */
+    private String name(ProcessId id) {
+        return ids.entrySet().stream()
+                .filter(member -> member.getValue().equals(id))
+                .map(member -> name(member.getKey()))
+                .findFirst()
+                .orElse(id.toString());
     }
 
     private Optional<String> sentence(String process, Address node, ElectionObservation observation) {
@@ -84,7 +91,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
             boolean isBack = ids.put(node, joined.self()) != null;
             return isBack ? Optional.of(process + " is back") : Optional.empty();
         } else if (observation instanceof LeaderLost lost) {
-            return Optional.of(process + " notices that coordinator " + lost.leader() + " does not answer");
+            return Optional.of(process + " notices that coordinator " + name(lost.leader()) + " does not answer");
         } else if (observation instanceof ElectionStarted) {
             someoneElected = true;
             return Optional.of(process + " starts an election");

@@ -14,6 +14,7 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -45,7 +46,12 @@ final class ElectionTable implements ReportObserver {
         ImmutableList<ImmutableList<Value>> rows =
                 history.elections().stream().map(this::row).collect(ImmutableList.toImmutableList());
         return ImmutableList.of(
-                Answer.of(cost()),
+                Answer.of(
+                        history.disagreement()
+                                .map(clause -> "At the end, " + clause + ".")
+                                .orElse(""),
+                        cost(),
+                        causes()),
                 new Table(
                         "elections",
                         rows.isEmpty() ? "" : "Elections",
@@ -71,13 +77,38 @@ final class ElectionTable implements ReportObserver {
         String sum =
                 Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
         if (costs.size() == 1) {
-            return "One election costs " + sum + ".";
+            ObservedElection only = history.elections().get(0);
+            String byKind = kinds.stream()
+                    .filter(only.messages::contains)
+                    .map(kind -> Numbers.grouped(only.messages.count(kind)) + "\u00a0" + kind)
+                    .collect(Collectors.joining(", "));
+            return "One election costs " + sum + (byKind.isEmpty() ? "." : " (" + byKind + ").");
         }
         String each = costs.size() > LISTED_MAX
                 ? "from " + Numbers.grouped(Collections.min(costs)) + " to " + Numbers.grouped(Collections.max(costs))
                         + " each"
                 : costs.stream().map(Numbers::grouped).collect(Collectors.joining(" + "));
         return Numbers.grouped(costs.size()) + " elections cost " + sum + " (" + each + ").";
+    }
+
+    /** What has made the elections many, or else expensive. */
+    private String causes() {
+        ImmutableList<ObservedElection> all = history.elections();
+        long falseAlarms =
+                all.stream().filter(election -> election.isFalseAlarm).count();
+        if (falseAlarms > 0) {
+            return (all.size() == 1
+                            ? "It is a false alarm"
+                            : (falseAlarms == 1 ? "One" : falseAlarms) + " of them "
+                                    + (falseAlarms == 1 ? "is a false alarm" : "are false alarms"))
+                    + ": a node misses a leader that is running.";
+        }
+        return all.stream()
+                .max(Comparator.comparingInt(election -> election.messages.size()))
+                .filter(election -> election.starters() > 1)
+                .map(election -> election.starters() + " nodes start "
+                        + (all.size() == 1 ? "it" : "the most expensive one") + " independently.")
+                .orElse("");
     }
 
     private ImmutableList<Value> row(ObservedElection election) {

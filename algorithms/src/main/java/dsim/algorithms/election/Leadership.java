@@ -114,6 +114,37 @@ public final class Leadership implements RoleTracker {
         return Collections.unmodifiableCollection(statuses.values());
     }
 
+    /** The name of the node with an id; the id itself for a member of another program. */
+    String nameOf(ProcessId id) {
+        return statuses.values().stream()
+                .filter(status -> status.self().equals(id))
+                .map(status -> status.node().host())
+                .findFirst()
+                .orElse(id.toString());
+    }
+
+    boolean leads(ProcessId id) {
+        return holders.stream().anyMatch(node -> status(node).self().equals(id));
+    }
+
+    /** A live node that follows a node which does not lead, or none although one leads, as a clause. */
+    Optional<String> disagreement() {
+        for (MemberStatus member : statuses.values()) {
+            Optional<ProcessId> leader = member.leader();
+            if (member.isLive() && leader.isEmpty() && !holders.isEmpty()) {
+                return Optional.of(member.node().host() + " knows no leader");
+            } else if (member.isLive() && leader.isPresent() && ids.contains(leader.get()) && !leads(leader.get())) {
+                return Optional.of(member.node().host() + " follows " + nameOf(leader.get()) + ", which does not lead");
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> holderElsewhere() {
+        return outsider().map(ProcessId::toString);
+    }
+
     int live() {
         return live;
     }

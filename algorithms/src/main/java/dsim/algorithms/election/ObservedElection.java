@@ -56,6 +56,9 @@ public final class ObservedElection {
     int victories;
     boolean isDisturbed;
 
+    /** Whether it began because a node missed a leader that was running and leading. */
+    boolean isFalseAlarm;
+
     ObservedElection(long atNanos, Address firstNode, String reason) {
         this.atNanos = atNanos;
         this.firstNode = firstNode;

@@ -94,6 +94,7 @@ public final class Gcd implements AlgorithmProvider {
                         MetricDefinition.Unit.COUNT,
                         "members that did not answer a client in time, by reason",
                         FailedGreetings::new)
+                .report("greetings", run -> new GreetingAnswer())
                 .transport(config -> GroupTransport.peer(config.format()))
                 .client()
                 .narrator(GcdNarration.SENTENCES)

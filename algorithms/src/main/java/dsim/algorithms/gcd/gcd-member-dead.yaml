@@ -26,6 +26,6 @@ faults:
 
 expect:
   - {always: at-most-one-leader}
-  - {finally: leader-agreed}
+  - {finally: leader-agreed, says: "At the end, a live member leads, and all live members follow it."}
 
 measure: [election.messages, election.duration, election.count]

@@ -35,8 +35,8 @@ expect:
   - {always: no-false-deaths}
   - {eventually: dead-reported, within: 41.1s, after: crash}
   - {eventually: seeds-know, within: 75s, after: crash}
-  - {at: end, metric: seeds.wrong-degrees, max: 0}
-  - {at: end, metric: overlay.components, max: 1}
+  - {at: end, metric: seeds.wrong-degrees, max: 0, says: "At the end, the seeds list the correct degree of every live peer."}
+  - {at: end, metric: overlay.components, max: 1, says: "The overlay is connected at the end."}
   - {at: end, metric: gossip.coverage, min: 97%}
 
 measure: [gossip.detection, gossip.false-deaths]

@@ -25,7 +25,7 @@ workload:
   - {at: 1030s, do: say, node: peer10000}
 
 expect:
-  - {always: no-duplicate-delivery}
+  - {always: no-duplicate-delivery, says: "No peer accepts a message twice."}
   - {at: end, metric: overlay.edges, min: 29994, max: 29994}
   - {at: end, metric: overlay.components, max: 1}
   - {at: end, metric: gossip.coverage, min: 100%}

@@ -11,13 +11,10 @@ import dsim.algorithm.Sentences;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.check.Linearizable;
-import dsim.check.Measurement;
 import dsim.check.Operation;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
-import dsim.document.Numbers;
 import java.time.Duration;
-import java.util.function.Function;
 
 /** {@code run: raft}. */
 @AlgorithmProvider.Names("raft")
@@ -69,7 +66,6 @@ public final class Raft implements AlgorithmProvider {
                 .requests(RaftRequests::new)
                 .history(Linearizable.Model.MAP)
                 .role("leader", "the leader of the highest term", LEADER)
-                .answer(Raft::answer)
                 .metric(LEADER.metric(
                         "raft.leaderless",
                         MetricDefinition.Unit.SECONDS,
@@ -110,10 +106,5 @@ public final class Raft implements AlgorithmProvider {
                                 Committed.class,
                                 (node, entry) -> node + " commits entry " + entry.index() + ": " + entry.command()))
                 .build());
-    }
-
-    private static String answer(Function<String, Measurement> metric) {
-        return "There is no leader for "
-                + Numbers.grouped(metric.apply("raft.leaderless").value().orElse(0), 3) + "\u00a0s in all.";
     }
 }

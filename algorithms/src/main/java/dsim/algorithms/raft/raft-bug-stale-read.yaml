@@ -21,4 +21,4 @@ workload:
   - {at: 500ms, every: 20ms..200ms, until: 5s, do: get, node: {pick: 1, of: n}, key: {one-of: [a, b]}}
 
 expect:
-  - {linearizable: map}
+  - {linearizable: map, says: "In this run, no client reads a replaced value; 'dsim hunt raft-bug-stale-read' finds the bug."}

@@ -24,5 +24,5 @@ workload:
 
 expect:
   - {always: one-leader-per-term}
-  - {always: logs-agree}
+  - {always: logs-agree, says: "No two nodes commit different entries at the same index."}
   - {eventually: has-leader, within: 5s, after: crash}

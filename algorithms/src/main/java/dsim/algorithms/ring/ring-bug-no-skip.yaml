@@ -19,4 +19,5 @@ faults:
   - {at: 5.2s, crash: p1}
 
 expect:
-  - {eventually: leader-agreed, within: 3s, after: calm}
+  - {eventually: leader-agreed, within: 3s, after: calm,
+     says: "In this run, all nodes agree on a leader in time; 'dsim hunt ring-bug-no-skip' finds the bug."}

@@ -24,5 +24,5 @@ nodes:
 
 expect:
   - {always: peers-within-bandwidth}
-  - {always: no-piece-lost}
+  - {always: no-piece-lost, says: "No piece is lost: at all times, each one is stored by a peer that is present."}
   - {eventually: peers-complete, within: 300s}

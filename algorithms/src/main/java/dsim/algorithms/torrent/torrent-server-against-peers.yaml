@@ -24,5 +24,5 @@ nodes:
 expect:
   - {always: clients-within-bandwidth}
   - {always: peers-within-bandwidth}
-  - {eventually: peers-complete, within: 125s}
-  - {eventually: clients-complete, within: 275s}
+  - {eventually: peers-complete, within: 125s, says: "All peers have the file after {value}."}
+  - {eventually: clients-complete, within: 275s, says: "All clients of the server have the file after {value}."}

@@ -84,6 +84,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .revision(2, "a restarted client counts once", "answered")
                 .revision(3, "a client stops reading an answer above 65,536 characters")
                 .requests(TextRequests::new)
+                .report("clients", ClientOutcomes::new)
                 .check("answered", "every client has an answer", run -> new Answers())
                 .narrator(SENTENCES)
                 .live(

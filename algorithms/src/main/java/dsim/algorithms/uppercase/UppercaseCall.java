@@ -6,7 +6,9 @@ import dsim.algorithms.uppercase.Uppercase.ClientConfig;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
+import dsim.document.Answer;
 import dsim.document.Facts;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.trace.TraceEvent;
@@ -53,13 +55,20 @@ final class UppercaseCall implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return answer.<Section>map(text -> Facts.of(
-                        "",
-                        "",
-                        Facts.fact("answer", text),
-                        new Facts.Fact(
-                                "missingBytes", missing > 0 ? "missing" : "", new Value.Quantity(missing, 0, "bytes"))))
-                .map(ImmutableList::of)
+        return answer.map(text -> ImmutableList.<Section>of(
+                        Facts.of(
+                                "",
+                                "",
+                                Facts.fact("answer", text),
+                                new Facts.Fact(
+                                        "missingBytes",
+                                        missing > 0 ? "missing" : "",
+                                        new Value.Quantity(missing, 0, "bytes"))),
+                        Answer.of(
+                                missing > 0
+                                        ? "The answer lacks its last " + Numbers.counted(missing, "byte") + "."
+                                        : "",
+                                "The server answers: " + text)))
                 .orElse(ImmutableList.of());
     }
 }

@@ -141,7 +141,11 @@ public final class HtmlPrinter {
     private void content(Document document) {
         String answer = String.join(" ", Answer.in(document.sections()).sentences());
         element("h1", document.title());
-        if (document.status() != Status.NONE) {
+        Headline.question(document)
+                .ifPresent(question -> html.append("<p class=\"answer\"><b>")
+                        .append(escaped(question))
+                        .append("</b></p>\n"));
+        if (document.status() != Status.NONE && !Headline.hasNoChecks(document)) {
             html.append("<p class=\"verdict ").append(style(document.status())).append("\"><b>");
             html.append(sign(document.status())).append("</b><span>").append(escaped(document.summary()));
             html.append("</span></p>\n");
@@ -218,8 +222,9 @@ public final class HtmlPrinter {
     }
 
     private void facts(Facts facts) {
-        List<Facts.Fact> shown =
-                facts.facts().stream().filter(fact -> !fact.label().isEmpty()).toList();
+        List<Facts.Fact> shown = facts.facts().stream()
+                .filter(fact -> !fact.label().isEmpty() && !Headline.isQuestion(fact))
+                .toList();
         if (!shown.isEmpty()) {
             title(facts);
             html.append("<dl>\n");

@@ -54,7 +54,8 @@ public final class JsonPrinter {
         document.sections().forEach(section -> put(object, section));
         ImmutableList<String> answer = Answer.in(document.sections()).sentences();
         if (!answer.isEmpty()) {
-            object.putIfAbsent("answer", answer);
+            object.putIfAbsent(
+                    "answer", answer.stream().map(PlainText::plainSpaces).toList());
         }
         document.data().ifPresent(data -> put(object, data));
         if (!document.next().isEmpty()) {

@@ -37,9 +37,9 @@ public final class PlainText {
         return lineWidth;
     }
 
-    /** Adds a line without wrapping it. */
+    /** Adds a line without wrapping it. Its non-breaking spaces have done their work, and become plain ones. */
     public PlainText line(String line) {
-        text.append(escaped(line).stripTrailing()).append('\n');
+        text.append(plainSpaces(escaped(line)).stripTrailing()).append('\n');
         return this;
     }
 
@@ -191,6 +191,11 @@ public final class PlainText {
             }
         });
         return escaped.toString();
+    }
+
+    /** A text that a search for {@code 8.6 s} finds. */
+    static String plainSpaces(String text) {
+        return text.replace('\u00a0', ' ');
     }
 
     private static boolean isControl(int c) {

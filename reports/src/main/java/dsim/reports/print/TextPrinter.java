@@ -51,6 +51,9 @@ public final class TextPrinter {
         Answer answer = Answer.in(document.sections());
         PlainText.folded(document.title(), 2 * INDENT.length(), style.width()).forEach(text::line);
         if (isBrief) {
+            Headline.question(document)
+                    .ifPresent(question ->
+                            PlainText.wrapped(question, style.width()).forEach(text::line));
             answer.evidence().forEach(this::section);
             document.sections().stream()
                     .filter(section -> section.key().equals("warnings"))
@@ -69,7 +72,8 @@ public final class TextPrinter {
         int margin = Math.max(LABEL_MIN, verdict.length() + 2 * INDENT.length());
         PlainText ending = new PlainText(style.width());
         // Without a verdict, the answer has said what the summary says.
-        if (!verdict.isEmpty() || !isBrief && !document.summary().isEmpty()) {
+        if (!Headline.hasNoChecks(document)
+                && (!verdict.isEmpty() || !isBrief && !document.summary().isEmpty())) {
             ending.rows(verdict, margin, PlainText.wrapped(document.summary(), style.width() - margin));
         }
         ending.rows(

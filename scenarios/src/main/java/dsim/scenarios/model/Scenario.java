@@ -232,7 +232,8 @@ public record Scenario(
 
     private static ExpectationSpec whenCalm(ExpectationSpec claim) {
         return claim instanceof ExpectationSpec.Eventually eventually
-                ? new ExpectationSpec.Eventually(eventually.check(), eventually.within(), Trigger.CALM)
+                ? new ExpectationSpec.Eventually(
+                        eventually.check(), eventually.within(), Trigger.CALM, eventually.says())
                 : claim;
     }
 }

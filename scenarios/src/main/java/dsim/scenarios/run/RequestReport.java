@@ -19,9 +19,11 @@ import java.util.Optional;
 final class RequestReport {
     private static final int ROWS_MAX = 10;
 
+    private final Scenario scenario;
     private final Requests requests;
 
     RequestReport(Scenario scenario, Requests requests) {
+        this.scenario = scenario;
         this.requests = requests;
         for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
             if (algorithm.actions().isEmpty() || !scenario.workload().isEmpty()) {
@@ -37,8 +39,12 @@ final class RequestReport {
                 .forEach(action -> action.nodes().forEach(node -> requests.plan(action.at(), node, action.message())));
     }
 
+    /** Faults explain requests that are not done, and the answer counts them. A workload without any success has tested nothing. */
     Optional<String> warning() {
-        return requests.notDone().isEmpty()
+        boolean isExplained = !scenario.faults().entries().isEmpty()
+                && (scenario.workload().isEmpty()
+                        || requests.count(ClientRequest.Outcome.DONE).value().orElse(0) > 0);
+        return requests.notDone().isEmpty() || isExplained
                 ? Optional.empty()
                 : Optional.of("not all client requests are done (" + requests.summary()
                         + "); {finally: requests-done} checks this");

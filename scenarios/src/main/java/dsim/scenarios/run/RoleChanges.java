@@ -14,12 +14,14 @@ final class RoleChanges implements TraceSink {
 
     private final String role;
     private final RoleTracker tracker;
+    private final boolean isLive;
     private final List<RoleChange> changes = new ArrayList<>();
 
     /** The holders after the last event. */
     private ImmutableList<Address> holders = ImmutableList.of();
 
-    RoleChanges(String role, RoleTracker tracker) {
+    RoleChanges(String role, RoleTracker tracker, boolean isLive) {
+        this.isLive = isLive;
         this.role = role;
         this.tracker = tracker;
     }
@@ -27,6 +29,11 @@ final class RoleChanges implements TraceSink {
     @Override
     public void on(TraceEvent event) {
         ImmutableList<Address> now = tracker.holders();
+        if (isLive && now.isEmpty()) {
+            now = tracker.holderElsewhere()
+                    .map(name -> ImmutableList.of(Address.of(name, 1)))
+                    .orElse(now);
+        }
         if (now.equals(holders)) {
             return;
         }

@@ -46,16 +46,22 @@ final class RunAnswer {
     Answer with(Answer own) {
         ImmutableList.Builder<Section> evidence = ImmutableList.builder();
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
-        evidence.add(moments()).addAll(own.evidence());
-        sentences.addAll(story.successions()).addAll(own.sentences());
-        if (own.sentences().isEmpty()) {
+        List<Fact> moments = moments();
+        ImmutableList<String> ofChecks = ClaimSentences.of(result);
+        evidence.add(new Facts("", "", shortened(moments))).addAll(own.evidence());
+        sentences.addAll(story.gapsAndOverlaps());
+        if (moments.size() > MOMENTS_MAX) {
+            sentences.addAll(story.ends());
+        }
+        sentences.addAll(own.sentences());
+        if (own.sentences().isEmpty() && ofChecks.isEmpty()) {
             evidence.add(metrics(), passedChecks());
             sentences.add(messages());
         }
         if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
-        return new Answer(sentences.addAll(failures()).build(), evidence.build());
+        return new Answer(sentences.addAll(ofChecks).addAll(failures()).build(), evidence.build());
     }
 
     /**
@@ -63,7 +69,14 @@ final class RunAnswer {
      * run has seen of roles and messages would mislead.
      */
     Answer only(Answer ofCommand) {
-        return Answer.in(List.of(ofCommand, new Answer(failures(), ImmutableList.of())));
+        return Answer.in(List.of(
+                ofCommand,
+                new Answer(
+                        ImmutableList.<String>builder()
+                                .addAll(ClaimSentences.of(result))
+                                .addAll(failures())
+                                .build(),
+                        ImmutableList.of())));
     }
 
     private ImmutableList<String> failures() {
@@ -74,20 +87,45 @@ final class RunAnswer {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Of a long story, its beginning and its end. */
-    private Facts moments() {
-        int width = story.time(result.virtualNanos()).length();
+    private List<Fact> moments() {
         Map<String, String> byTime = new LinkedHashMap<>();
-        story.moments().forEach((nanos, words) -> byTime.merge(story.time(nanos), words, RunStory::both));
-        List<Fact> lines = new ArrayList<>();
-        byTime.forEach((time, words) -> lines.add(new Fact("", PlainText.rightAligned(time, width), words)));
-        if (lines.size() > MOMENTS_MAX) {
-            List<Fact> middle = lines.subList(MOMENTS_MAX / 2, lines.size() - (MOMENTS_MAX / 2 - 1));
-            Fact gap = new Fact("", PlainText.rightAligned("...", width), middle.size() + " more events");
-            middle.clear();
-            middle.add(gap);
+        story.moments()
+                .forEach((nanos, words) ->
+                        byTime.merge(story.time(nanos), words, (first, second) -> first + ", then " + second));
+        return byTime.entrySet().stream()
+                .map(moment -> line(moment.getKey(), moment.getValue()))
+                .toList();
+    }
+
+    /** A long story begins with the state before its first fault. If it is still too long, it loses its middle. */
+    private ImmutableList<Fact> shortened(List<Fact> moments) {
+        List<Fact> lines = new ArrayList<>(moments);
+        int before = (int) story.moments().headMap(story.firstFaultNanos().orElse(0)).keySet().stream()
+                        .map(story::time)
+                        .distinct()
+                        .count()
+                - 1;
+        int head = MOMENTS_MAX / 2 - 1;
+        if (lines.size() > MOMENTS_MAX && before > 1) {
+            omit(lines.subList(0, before));
         }
-        return new Facts("", "", ImmutableList.copyOf(lines));
+        if (lines.size() > MOMENTS_MAX) {
+            omit(lines.subList(head, lines.size() - head));
+        }
+        return ImmutableList.copyOf(lines);
+    }
+
+    private void omit(List<Fact> lines) {
+        Fact gap = line("...", lines.size() + " more events");
+        lines.clear();
+        lines.add(gap);
+    }
+
+    private Fact line(String time, String words) {
+        return new Fact(
+                "",
+                PlainText.rightAligned(time, story.time(result.virtualNanos()).length()),
+                words);
     }
 
     private Facts metrics() {

@@ -76,17 +76,18 @@ public final class RunEvaluator {
 
     private record Gauge(MetricDefinition.Unit unit, Metric metric) {}
 
-    /** Creates the evaluator of a run that has not started. */
+    /** Creates the evaluator of a run that has not started, and that other programs may take part in. */
     public RunEvaluator(Scenario scenario) {
-        this(scenario, true);
+        this(scenario, true, true);
     }
 
     /**
      * Creates the evaluator of a run that has not started.
      *
      * @param hasReport whether the result needs sections, theory, warnings, and the checkpoints of the digest
+     * @param isLive whether another program may hold a role
      */
-    RunEvaluator(Scenario scenario, boolean hasReport) {
+    RunEvaluator(Scenario scenario, boolean hasReport, boolean isLive) {
         this.scenario = scenario;
         this.hasReport = hasReport;
         this.digest = hasReport ? new Digest() : Digest.withoutCheckpoints();
@@ -98,7 +99,7 @@ public final class RunEvaluator {
         sinks.addAll(0, views.all());
         sinks.addAll(0, deadlines);
         this.changes = roles.entrySet().stream()
-                .map(role -> new RoleChanges(role.getKey(), role.getValue()))
+                .map(role -> new RoleChanges(role.getKey(), role.getValue(), isLive))
                 .collect(ImmutableList.toImmutableList());
     }
 

@@ -269,11 +269,8 @@ public final class RunReport {
 
     private String title() {
         int nodes = scenario.groups().stream().mapToInt(group -> group.size()).sum();
-        String groups = scenario.groups().stream()
-                .map(group -> group.name() + " runs " + group.runs())
-                .collect(Collectors.joining(", "));
         return world.mark + scenario.name() + ", seed " + scenario.seed().text() + ": " + Numbers.counted(nodes, "node")
-                + " (" + groups + "), " + time(result.virtualNanos()) + " of " + world.time + " time";
+                + ", " + time(result.virtualNanos()) + " of " + world.time + " time";
     }
 
     private Facts header() {
@@ -289,6 +286,13 @@ public final class RunReport {
         if (!scenario.expected().isEmpty() && world == World.SIMULATED) {
             header.add(Facts.fact("expected", scenario.expected()));
         }
+        header.add(new Fact(
+                "",
+                "nodes",
+                scenario.groups().stream()
+                        .map(group ->
+                                group.name() + " runs " + group.runs())
+                        .collect(Collectors.joining(", "))));
         return new Facts("", "", header.build());
     }
 
@@ -309,6 +313,7 @@ public final class RunReport {
     private static final class Moment {
         private final long atNanos;
         private final List<String> faults = new ArrayList<>();
+        private final List<String> faultsInWords = new ArrayList<>();
         private final Map<String, String> roles = new LinkedHashMap<>();
 
         Moment(long atNanos) {
@@ -319,10 +324,13 @@ public final class RunReport {
     /** Faults and role changes in order of time. */
     private Table timeline() {
         Map<Long, Moment> moments = new TreeMap<>();
+        FaultText words = new FaultText(scenario);
         for (FaultReport.Line line : result.ledger().lines()) {
-            at(moments, line.armedAtNanos().orElse(line.entry().at().toNanos()))
-                    .faults
-                    .add(fault(line));
+            Moment moment =
+                    at(moments, line.armedAtNanos().orElse(line.entry().at().toNanos()));
+            moment.faults.add(fault(line));
+            moment.faultsInWords.add(words.of(line)
+                    + (line.nodes().isEmpty() || line.affected() == 0 ? " (" + line.effect() + ")" : ""));
         }
         Map<String, String> now = new LinkedHashMap<>();
         for (RoleChange change : result.roles()) {
@@ -330,13 +338,17 @@ public final class RunReport {
             now.put(change.role(), "none");
         }
         ImmutableList.Builder<Column> columns = ImmutableList.builder();
-        columns.add(Column.numbers("at", "time", "s"), Column.words("fault", "fault and its effect"));
+        columns.add(
+                Column.numbers("at", "time", "s"), Column.words("fault", ""), Column.words("", "fault and its effect"));
         now.keySet().forEach(role -> columns.add(Column.words(role, role)));
         ImmutableList.Builder<ImmutableList<Value>> rows = ImmutableList.builder();
         for (Moment moment : moments.values()) {
             now.putAll(moment.roles);
             ImmutableList.Builder<Value> row = ImmutableList.builder();
-            row.add(new Value.Time(moment.atNanos), Value.of(String.join("; ", moment.faults)));
+            row.add(
+                    new Value.Time(moment.atNanos),
+                    Value.of(String.join("; ", moment.faults)),
+                    Value.of(String.join("; ", moment.faultsInWords)));
             now.values().forEach(holders -> row.add(Value.of(holders)));
             rows.add(row.build());
         }
@@ -347,6 +359,7 @@ public final class RunReport {
         return moments.computeIfAbsent(Math.round(nanos / 1e6), key -> new Moment(nanos));
     }
 
+    /** For programs: the fault as the scenario has it. */
     private static String fault(FaultReport.Line line) {
         FaultSchedule.Entry entry = line.entry();
         String lasting =

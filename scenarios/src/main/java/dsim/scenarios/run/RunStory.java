@@ -12,30 +12,43 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
 
-/** The few events of a run that a reader has to know, in words: its faults, and who holds its roles. */
+/**
+ * The few events of a run that a reader has to know, in words: its faults, and who holds its roles. The only changes that it leaves
+ * out are short gaps, which it counts, and the short overlaps of handovers.
+ */
 final class RunStory {
 
-    /** A state of a role is a mere transition if it lasts less than one in so many parts of the run, and less than a second. */
+    /** A gap or an overlap is short if it lasts less than one in so many parts of the run, and less than a second. */
     private static final int PARTS = 200;
 
     private static final long SECOND_NANOS = 1_000_000_000;
-    private static final int NAMES_MAX = 4;
-    private static final int TERMS_MAX = 4;
 
     private final RunResult result;
+    private final FaultText text;
     private final Map<Long, String> faults = new TreeMap<>();
+
+    /** A state of a role, from one change to the next. */
+    private record Period(RoleChange change, long nanos, boolean isListed) {
+
+        int holders() {
+            return change.holders().size();
+        }
+    }
 
     RunStory(RunResult result) {
         this.result = result;
+        this.text = new FaultText(result.scenario());
         for (FaultReport.Line line : result.ledger().lines()) {
             boolean isOfOneMessage = line.entry().fault() instanceof Fault.LoseMessage
                     || line.entry().fault() instanceof Fault.DelayMessage;
             if (line.affected() > 0 || line.isIdle()) {
                 (isOfOneMessage && !line.isIdle() ? line.firedAtNanos() : line.armedAtNanos())
-                        .ifPresent(nanos -> faults.merge(nanos, fault(line), RunStory::both));
+                        .ifPresent(nanos -> faults.merge(nanos, text.of(line), RunStory::both));
             }
         }
     }
@@ -43,107 +56,115 @@ final class RunStory {
     /** A phrase for each instant at which something happened, by its time in nanoseconds. */
     ImmutableSortedMap<Long, String> moments() {
         NavigableMap<Long, String> moments = new TreeMap<>(faults);
-        for (Collection<RoleChange> changes : byRole()) {
-            lasting(changes).forEach(change -> moments.merge(change.atNanos(), state(change), RunStory::both));
+        for (List<Period> periods : byRole()) {
+            ImmutableList<Address> holders = ImmutableList.of();
+            for (Period period : periods) {
+                if (period.isListed() && !period.change().holders().equals(holders)) {
+                    moments.merge(period.change().atNanos(), state(period.change()), RunStory::both);
+                    holders = period.change().holders();
+                }
+            }
         }
         return ImmutableSortedMap.copyOf(moments);
     }
 
-    /** A sentence for each role that says who held it. */
-    ImmutableList<String> successions() {
-        return byRole().stream().map(this::succession).collect(ImmutableList.toImmutableList());
+    /** The time of the first fault. */
+    OptionalLong firstFaultNanos() {
+        return faults.keySet().stream().mapToLong(Long::longValue).min();
     }
 
-    private Collection<Collection<RoleChange>> byRole() {
-        return Multimaps.index(result.roles(), RoleChange::role).asMap().values();
+    /** For each role, sentences on the times in which it has no holder or several, since it first had one. */
+    ImmutableList<String> gapsAndOverlaps() {
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        for (List<Period> periods : byRole()) {
+            RoleChange first = periods.get(0).change();
+            String since = first.atNanos() == 0 ? "In all, " : "After " + time(first.atNanos()) + ", ";
+            total(periods, holders -> holders == 0, "gap")
+                    .ifPresent(total -> sentences.add(since + "no node " + verb(first.role(), true) + total));
+            if (periods.stream()
+                    .anyMatch(period -> period.holders() > 1 && period.isListed())) { // others are handovers
+                total(periods, holders -> holders > 1, "overlap")
+                        .ifPresent(total ->
+                                sentences.add("Several nodes " + verb(first.role(), false) + " at once" + total));
+            }
+        }
+        return sentences.build();
     }
 
-    static String both(String first, String second) {
+    /** Such as {@code for 6.6 s (3 gaps).} Periods of the kind that follow each other count as one. */
+    private static Optional<String> total(List<Period> periods, IntPredicate isOfKind, String noun) {
+        long nanos = 0;
+        int count = 0;
+        int listed = 0;
+        boolean isOpen = false;
+        boolean isCounted = false;
+        for (Period period : periods) {
+            boolean wasOpen = isOpen;
+            isOpen = isOfKind.test(period.holders());
+            if (isOpen) {
+                nanos += period.nanos();
+                count += wasOpen ? 0 : 1;
+                listed += period.isListed() && !isCounted ? 1 : 0;
+            }
+            isCounted = isOpen && (isCounted || period.isListed());
+        }
+        String hidden = listed == count ? "" : ", " + (listed == 0 ? "" : count - listed + " ") + "too short to list";
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(
+                        " for " + Numbers.seconds(nanos / 1e9) + " (" + Numbers.counted(count, noun) + hidden + ").");
+    }
+
+    /** For each role, a sentence on who holds it at the end. */
+    ImmutableList<String> ends() {
+        return byRole().stream()
+                .map(periods ->
+                        "At the end, " + state(periods.get(periods.size() - 1).change()) + ".")
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private List<List<Period>> byRole() {
+        return Multimaps.index(result.roles(), RoleChange::role).asMap().values().stream()
+                .map(this::periods)
+                .toList();
+    }
+
+    private List<Period> periods(Collection<RoleChange> ofRole) {
+        List<RoleChange> changes = ImmutableList.copyOf(ofRole);
+        long least = Math.min(result.virtualNanos() / PARTS, SECOND_NANOS);
+        List<Period> periods = new ArrayList<>();
+        for (RoleChange change : changes) {
+            boolean isLast = periods.size() == changes.size() - 1;
+            long nanos = (isLast
+                            ? result.virtualNanos()
+                            : changes.get(periods.size() + 1).atNanos())
+                    - change.atNanos();
+            periods.add(new Period(
+                    change,
+                    nanos,
+                    isLast
+                            || nanos >= least
+                            || change.holders().size() == 1
+                            || change.holders().isEmpty() && faults.containsKey(change.atNanos())));
+        }
+        return periods;
+    }
+
+    private static String both(String first, String second) {
         return first + "; " + second;
     }
 
-    /** The changes of one role, without transitions. A vacancy counts if a fault has caused it, or if it stays. */
-    private List<RoleChange> lasting(Collection<RoleChange> ofRole) {
-        List<RoleChange> all = ImmutableList.copyOf(ofRole);
-        long least = Math.min(result.virtualNanos() / PARTS, SECOND_NANOS);
-        List<RoleChange> lasting = new ArrayList<>();
-        ImmutableList<Address> holders = ImmutableList.of();
-        for (int i = 0; i < all.size(); i++) {
-            RoleChange change = all.get(i);
-            boolean lasts = i == all.size() - 1
-                    || all.get(i + 1).atNanos() - change.atNanos() >= least
-                            && (!change.holders().isEmpty() || faults.containsKey(change.atNanos()));
-            if (lasts && !change.holders().equals(holders)) {
-                lasting.add(change);
-                holders = change.holders();
-            }
-        }
-        return lasting;
+    private String state(RoleChange change) {
+        int holders = change.holders().size();
+        return (holders == 0 ? "no node" : text.names(change.holders())) + " " + verb(change.role(), holders < 2)
+                + (holders < 2 ? "" : " at once");
     }
 
-    private String succession(Collection<RoleChange> ofRole) {
-        List<RoleChange> lasting = lasting(ofRole);
-        RoleChange last = ImmutableList.copyOf(ofRole).reverse().get(0);
-        List<RoleChange> terms = new ArrayList<>();
-        for (RoleChange change : lasting) {
-            boolean isSame =
-                    !terms.isEmpty() && terms.get(terms.size() - 1).holders().equals(change.holders());
-            if (!change.holders().isEmpty() && !isSame) {
-                terms.add(change);
-            }
+    private static String verb(String role, boolean isSingular) {
+        if (role.equals("leader")) {
+            return isSingular ? "leads" : "lead";
         }
-        String atEnd = state(last) + " at the end.";
-        if (terms.size() > TERMS_MAX) {
-            return "The " + last.role() + " changes " + (terms.size() - 1) + " times; " + atEnd;
-        } else if (terms.isEmpty()) {
-            return "No node is " + last.role() + " for long.";
-        }
-        return terms.stream()
-                        .map(term -> names(term.holders()) + " from " + time(term.atNanos()))
-                        .collect(Collectors.joining(", then ", "The " + last.role() + " is ", ""))
-                + (last.holders().isEmpty() ? "; " + atEnd : ".");
-    }
-
-    private static String state(RoleChange change) {
-        boolean isLeader = change.role().equals("leader");
-        return switch (change.holders().size()) {
-            case 0 -> "no node " + (isLeader ? "leads" : "is " + change.role());
-            case 1 -> names(change.holders()) + (isLeader ? " leads" : " is " + change.role());
-            default -> names(change.holders()) + (isLeader ? " lead" : " are " + change.role()) + " at once";
-        };
-    }
-
-    private static String fault(FaultReport.Line line) {
-        Fault fault = line.entry().fault();
-        String lasting = line.entry()
-                .lasting()
-                .map(each -> " for " + Numbers.significant(each.toNanos() / 1e9, 3) + "\u00a0s")
-                .orElse("");
-        boolean isOne = line.nodes().size() == 1;
-        if (line.isIdle()) {
-            return line.entry().text() + " has no effect";
-        } else if (fault instanceof Fault.Crash) {
-            return names(line.nodes()) + (isOne ? " crashes" : " crash") + lasting;
-        } else if (fault instanceof Fault.Restart) {
-            return names(line.nodes()) + (isOne ? " restarts" : " restart");
-        } else if (fault instanceof Fault.Pause) {
-            return names(line.nodes()) + (isOne ? " pauses" : " pause") + lasting;
-        } else if (!line.parts().isEmpty()) {
-            return "the network splits" + lasting + ": "
-                    + line.parts().stream().map(RunStory::names).collect(Collectors.joining(" | "));
-        } else if (fault instanceof Fault.LoseMessage lose) {
-            return "the message " + lose.message() + " is lost";
-        }
-        return line.entry().text() + lasting + ": " + line.effect();
-    }
-
-    private static String names(List<Address> nodes) {
-        int last = nodes.size() - 1;
-        if (last < 0 || last >= NAMES_MAX) {
-            return Numbers.counted(nodes.size(), "node");
-        }
-        String others = nodes.subList(0, last).stream().map(Address::host).collect(Collectors.joining(", "));
-        return (last == 0 ? "" : others + " and ") + nodes.get(last).host();
+        return (isSingular ? "is " : "are ") + role;
     }
 
     /** An instant with as many digits as the length of the run calls for, such as {@code 8.6 s}. */

@@ -54,7 +54,7 @@ public final class ScenarioRun {
         hosts.forEach(plan::host);
         scenario.groups().forEach(group -> join(table, hosts, group, group.program()));
         scenario.workload().forEach(action -> schedule(plan, action));
-        this.evaluator = new RunEvaluator(scenario, hasReport);
+        this.evaluator = new RunEvaluator(scenario, hasReport, false);
         evaluator.sinks().forEach(plan::sink);
         evaluator.roles().forEach(plan::role);
         evaluator.roleChanges().forEach(plan::sink);

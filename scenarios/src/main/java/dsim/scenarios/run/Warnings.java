@@ -4,10 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.Verdict;
-import dsim.codec.Transport;
-import dsim.fault.Fault;
 import dsim.scenarios.model.Group;
-import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.Scenario;
 import java.util.List;
 
@@ -35,13 +32,6 @@ final class Warnings {
                         + "' shows whether it has a dialect for programs");
             }
         }
-        if (losesMessages(scenario)) {
-            for (Group group : scenario.groups()) {
-                if (group.program().transport().kind() == Transport.Kind.STREAM && !group.runsPrograms()) {
-                    warnings.add("group " + group.name() + " uses streams, where loss becomes delay");
-                }
-            }
-        }
         return warnings.build();
     }
 
@@ -50,16 +40,5 @@ final class Warnings {
                 .filter(verdict -> verdict.holds() && verdict.evaluated() == 0)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + verdict.explanation())
                 .collect(ImmutableList.toImmutableList());
-    }
-
-    private static boolean losesMessages(Scenario scenario) {
-        NetworkPlan network = scenario.network();
-        return network.base().loss().share() > 0
-                || network.rules().stream()
-                        .anyMatch(
-                                rule -> rule.change().of(network.base()).loss().share() > 0)
-                || scenario.faults().entries().stream()
-                        .anyMatch(entry ->
-                                entry.fault() instanceof Fault.Lose || entry.fault() instanceof Fault.LoseMessage);
     }
 }

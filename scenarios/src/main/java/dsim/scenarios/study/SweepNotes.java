@@ -10,11 +10,16 @@ import dsim.document.Paragraphs;
 import dsim.reports.stats.MeanInterval;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.study.SweepReport.Point;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says how the intervals of a sweep were computed, and what its means do not show. */
 final class SweepNotes {
+
+    private static final int POINTS_MAX = 3;
 
     private SweepNotes() {}
 
@@ -27,13 +32,9 @@ final class SweepNotes {
                 MultimapBuilder.treeKeys().linkedHashSetValues().build();
         for (String metric : metrics) {
             points.forEach(point -> point.mean(metric).ifPresent(mean -> methods.put(mean.method(), metric)));
-            long missing = points.stream()
-                    .mapToLong(point -> point.runs().size() - point.values().getOrDefault(metric, new double[0]).length)
-                    .sum();
-            if (missing > 0) {
-                notes.add(metric + " has no value in " + Numbers.counted(missing, "run")
-                        + "; its means cover the others.");
-            }
+            Optional.of(missing(points, List.of(metric)))
+                    .filter(note -> !note.isEmpty())
+                    .ifPresent(notes::add);
         }
         methods.asMap()
                 .forEach((method, names) -> notes.add(String.join(", ", names) + ": " + method.description() + "."));
@@ -58,6 +59,37 @@ final class SweepNotes {
             notes.add("Client requests of all runs: " + Requests.summary(outcome -> requests(points, outcome)) + ".");
         }
         return new Paragraphs("notes", "Notes", notes.build());
+    }
+
+    /** Says at which points some metrics have no value in some runs; empty if they always have one. */
+    static String missing(List<Point> points, List<String> metrics) {
+        List<String> sentences = new ArrayList<>();
+        for (String metric : metrics) {
+            List<Point> lacking =
+                    points.stream().filter(point -> missing(point, metric) > 0).toList();
+            if (!lacking.isEmpty()) {
+                sentences.add(lacking.stream()
+                                .limit(POINTS_MAX)
+                                .map(point -> Numbers.grouped(missing(point, metric)) + " of "
+                                        + Numbers.counted(point.runs().size(), "run")
+                                        + (points.size() == 1
+                                                ? ""
+                                                : " at " + point.point().label()))
+                                .collect(Collectors.joining(", ", metric + " has no value in ", ""))
+                        + (lacking.size() > POINTS_MAX
+                                ? ", and at " + Numbers.counted(lacking.size() - POINTS_MAX, "more point")
+                                : "")
+                        + ".");
+            }
+        }
+        return sentences.isEmpty()
+                ? ""
+                : String.join(" ", sentences)
+                        + " A mean leaves such runs out, so it is biased: if they stop before the value is known, give them more time with stop.at.";
+    }
+
+    private static int missing(Point point, String metric) {
+        return point.runs().size() - point.values().getOrDefault(metric, new double[0]).length;
     }
 
     private static long requests(List<Point> points, ClientRequest.Outcome outcome) {

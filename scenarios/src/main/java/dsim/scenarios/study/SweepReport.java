@@ -207,7 +207,11 @@ public final class SweepReport {
                 .forEach(metric -> means.with(
                         Column.numbers("", metric, unit(metric)),
                         point -> point.mean(metric).map(MeanInterval::estimate)));
-        Answer answer = Answer.of(trend(shown.get(0)), result.plan().seeds().hint())
+        Answer answer = Answer.of(
+                        trend(shown.get(0)),
+                        SweepNotes.missing(
+                                points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
+                        result.plan().seeds().hint())
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS
                 ? answer
@@ -228,7 +232,10 @@ public final class SweepReport {
         double[] values = point.values().get(metric);
         return values == null
                 ? "unknown"
-                : (Numbers.significant(Summary.of(values).mean(), 4) + " " + unit(metric)).strip();
+                : (Numbers.significant(Summary.of(values).mean(), 4) + " " + unit(metric)).strip()
+                        + (values.length < point.runs().size()
+                                ? " (" + values.length + " of " + point.runs().size() + " runs)"
+                                : "");
     }
 
     private String title() {

@@ -107,7 +107,13 @@ public final class RingReport implements ReportObserver {
     }
 
     private String way(LookedUp longest) {
-        return "The longest lookup goes " + names(route(longest), " → ") + ".";
+        boolean isLongest = longest.path().size() == lookups.lastKey();
+        boolean areIdsShort = circle.compareTo(BigDecimal.valueOf(1024)) <= 0;
+        return (isLongest ? "The longest lookup goes " : "One lookup goes ")
+                + route(longest).stream()
+                        .map(member -> name(member) + (areIdsShort ? "\u00a0(" + member.id() + ")" : ""))
+                        .collect(Collectors.joining(" → "))
+                + ".";
     }
 
     /** The members that a lookup passes, from the one that wants to know the owner to the owner. */

@@ -27,11 +27,18 @@ final class GossipAnswer {
         metric.apply("gossip.coverage")
                 .value()
                 .ifPresent(share -> answer.add(
-                        "A message reaches " + Numbers.significant(100 * share, 4) + "\u00a0% of the peers."));
+                        share == 1
+                                ? "Every message reaches all peers that stay up."
+                                : "On average, a message reaches " + Numbers.percent(share) + " of the peers."));
+        metric.apply("gossip.hops")
+                .value()
+                .ifPresent(hops -> answer.add("A delivery crosses " + Numbers.significant(hops, 3) + " links and costs "
+                        + Numbers.significant(
+                                1 + metric.apply("gossip.redundancy").value().orElse(0), 3) + " copies on average."));
         metric.apply("gossip.detection")
                 .value()
-                .ifPresent(seconds ->
-                        answer.add("Neighbours detect a crash within " + Numbers.fixed(seconds, 1) + "\u00a0s."));
+                .ifPresent(seconds -> answer.add("The slowest detection of a crash by a neighbour takes "
+                        + Numbers.fixed(seconds, 1) + "\u00a0s."));
         return String.join(" ", answer);
     }
 }

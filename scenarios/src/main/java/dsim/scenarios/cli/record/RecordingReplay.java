@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.record;
 
 import dsim.algorithm.LiveObserver;
+import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
@@ -111,8 +112,7 @@ public final class RecordingReplay {
             replay.brokenOff().ifPresent(where -> report.fact(Facts.fact("note", where)));
             report.fact(Facts.fact(
                     "replay",
-                    "identical: " + Numbers.grouped(replay.steps())
-                            + " steps with their recorded effects, by "
+                    "identical: " + Numbers.grouped(replay.steps()) + " steps with their recorded effects, by "
                             + RecordedRun.versions(replay.recording().origin())));
             String corrections = replay
                     .recording()
@@ -125,11 +125,17 @@ public final class RecordingReplay {
             if (!corrections.isEmpty()) {
                 report.fact(Facts.fact("corrected", corrections));
             }
-            files.print(console, report.document());
+            Answer verdict = Answer.of(
+                    replay.brokenOff().isPresent()
+                            ? "The recording is truncated; the replay of its " + Numbers.counted(replay.steps(), "step")
+                                    + " is identical."
+                            : "The replay is identical: all " + Numbers.grouped(replay.steps())
+                                    + " steps have their recorded effects.");
+            files.print(console, report.document().with(verdict));
             if (files.hasPage()) {
                 report.diagram(Optional.of(diagram.diagram(replay.result().run())));
             }
-            files.write(report.document());
+            files.write(report.document().with(verdict));
             return ExitCode.OK;
         } catch (RunStoppedException e) {
             console.report("interrupted: the replay is incomplete");

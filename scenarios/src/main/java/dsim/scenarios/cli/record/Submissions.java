@@ -245,6 +245,9 @@ public final class Submissions {
             if (!withProse) {
                 tree.remove("question");
                 tree.remove("expected");
+                tree.value("expect").filter(Tree.Listing.class::isInstance).stream()
+                        .flatMap(list -> ((Tree.Listing) list).items().stream())
+                        .forEach(check -> ((Tree.Mapping) check).remove("says"));
             }
             if (!withTcp && tree.value("network").orElseThrow() instanceof Tree.Mapping network) {
                 network.remove("tcp");

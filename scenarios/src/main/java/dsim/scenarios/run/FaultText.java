@@ -1,0 +1,143 @@
+package dsim.scenarios.run;
+
+import dsim.actor.Address;
+import dsim.document.Numbers;
+import dsim.fault.Fault;
+import dsim.fault.FaultReport;
+import dsim.fault.Target;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.trace.MessageIdentity;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes faults, and the nodes that they concern, in words. */
+final class FaultText {
+
+    private static final int NAMES_MAX = 4;
+
+    private final Scenario scenario;
+
+    FaultText(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
+    /** What a fault has done, such as {@code p7 crashes for 3 s}. */
+    String of(FaultReport.Line line) {
+        String lasting =
+                line.entry().lasting().map(each -> " for " + time(each)).orElse("");
+        return (line.affected() == 0 ? "planned, but without effect: " : "") + phrase(line, lasting);
+    }
+
+    private String phrase(FaultReport.Line line, String lasting) {
+        Fault fault = line.entry().fault();
+        if (fault instanceof Fault.Crash crash) {
+            return subject(line, crash.nodes(), " crashes", " crash") + lasting;
+        } else if (fault instanceof Fault.Restart restart) {
+            return subject(line, restart.nodes(), " restarts", " restart")
+                    + (restart.keepsState() ? "" : " without saved state");
+        } else if (fault instanceof Fault.Pause pause) {
+            return subject(line, pause.nodes(), " pauses", " pause") + lasting;
+        } else if (fault instanceof Fault.StepClock step) {
+            return "the clock of " + names(affected(line, step.nodes())) + " jumps "
+                    + time(step.by().abs()) + (step.by().isNegative() ? " back" : " ahead");
+        } else if (fault instanceof Fault.Partition partition) {
+            return "the network splits" + lasting + ": "
+                    + partition.blocks().stream().map(this::names).collect(Collectors.joining(" | "));
+        } else if (fault instanceof Fault.Split split) {
+            return "the network splits" + lasting + ": "
+                    + (line.parts().isEmpty()
+                            ? names(split.nodes()) + " into " + split.into() + " parts"
+                            : line.parts().stream().map(this::names).collect(Collectors.joining(" | ")));
+        } else if (fault instanceof Fault.Heal) {
+            return "all cuts and partitions end";
+        } else if (fault instanceof Fault.LoseMessage lose) {
+            return message(lose.message()) + " is lost";
+        } else if (fault instanceof Fault.DelayMessage delay) {
+            return message(delay.message()) + " is delayed by " + time(delay.by());
+        }
+        return onLinks(fault) + lasting;
+    }
+
+    private String onLinks(Fault fault) {
+        if (fault instanceof Fault.Cut cut) {
+            return "the network is cut " + links(cut.from(), cut.to(), cut.bothWays());
+        } else if (fault instanceof Fault.Lose lose) {
+            return "the network loses " + Numbers.percent(lose.probability()) + " "
+                    + links(lose.from(), lose.to(), lose.bothWays());
+        } else if (fault instanceof Fault.Duplicate copy) {
+            return "the network duplicates " + Numbers.percent(copy.probability()) + " "
+                    + links(copy.from(), copy.to(), copy.bothWays());
+        } else if (fault instanceof Fault.Slow slow) {
+            String factor = slow.factor() == 1 ? "" : Numbers.significant(slow.factor(), 4) + " times as long";
+            String added = slow.delay().isZero() ? "" : time(slow.delay()) + " longer";
+            return "messages " + links(slow.from(), slow.to(), slow.bothWays()) + " take " + factor
+                    + (factor.isEmpty() || added.isEmpty() ? "" : " and ") + added;
+        }
+        throw new AssertionError("unhandled: " + fault);
+    }
+
+    private String subject(FaultReport.Line line, Target planned, String singular, String plural) {
+        Target nodes = affected(line, planned);
+        boolean isOne =
+                nodes instanceof Target.Nodes known ? known.addresses().size() == 1 : nodes instanceof Target.Holders;
+        return names(nodes) + (isOne ? singular : plural);
+    }
+
+    private static Target affected(FaultReport.Line line, Target planned) {
+        return line.nodes().isEmpty() ? planned : new Target.Nodes(line.nodes());
+    }
+
+    private String links(Target from, Target to, boolean bothWays) {
+        if (from.equals(to) && from instanceof Target.Nodes) {
+            return "among " + names(from);
+        }
+        return bothWays ? "between " + names(from) + " and " + names(to) : "from " + names(from) + " to " + names(to);
+    }
+
+    private static String message(MessageIdentity message) {
+        return message.type() + " no.\u00a0" + message.number() + " from "
+                + message.from().host() + " to " + message.to().host();
+    }
+
+    private String names(Target target) {
+        if (target instanceof Target.Nodes nodes) {
+            return names(nodes.addresses());
+        } else if (target instanceof Target.Holders holders) {
+            return "the " + holders.role();
+        } else if (target instanceof Target.Pick pick) {
+            return pick.count() + " of " + names(pick.of());
+        } else if (target instanceof Target.Share share) {
+            return Numbers.percent(share.ratio()) + " of " + names(share.of());
+        } else if (target instanceof Target.Union union) {
+            return union.parts().stream().map(this::names).collect(Collectors.joining(" and "));
+        }
+        return "the nodes that crashed last";
+    }
+
+    /** Such as {@code p1 and p3}, {@code p5–p9} or {@code 12 nodes}. */
+    String names(List<Address> nodes) {
+        int last = nodes.size() - 1;
+        if (nodes.size() >= NAMES_MAX && areConsecutive(nodes)) {
+            return nodes.get(0).host() + "–" + nodes.get(last).host();
+        } else if (last < 0 || last >= NAMES_MAX) {
+            return Numbers.counted(nodes.size(), "node");
+        }
+        String others = nodes.subList(0, last).stream().map(Address::host).collect(Collectors.joining(", "));
+        return (last == 0 ? "" : others + " and ") + nodes.get(last).host();
+    }
+
+    private boolean areConsecutive(List<Address> nodes) {
+        return scenario.groups().stream().map(Group::addresses).anyMatch(group -> {
+            int first = group.indexOf(nodes.get(0));
+            return first >= 0
+                    && group.subList(first, Math.min(group.size(), first + nodes.size()))
+                            .equals(nodes);
+        });
+    }
+
+    private static String time(Duration duration) {
+        return Numbers.seconds(duration.toNanos() / 1e9);
+    }
+}
