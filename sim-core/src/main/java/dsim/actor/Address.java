@@ -113,7 +113,7 @@ public final class Address implements Comparable<Address> {
     public String name() {
         boolean isNode = port == SIMULATED_PORT
                 || port >= FIRST_EPHEMERAL_PORT && NODE.matcher(host).matches();
-        return isNode ? host : toString();
+        return isNode || host.endsWith(":" + port) ? host : toString(); // a live trace has whole addresses as hosts
     }
 
     /** The index set by {@link #withIndex}, or -1. */

@@ -1,6 +1,8 @@
 package dsim.algorithms.arbitrage;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithm.Sentences;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
@@ -10,10 +12,9 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -22,12 +23,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Describes the work of a detector in sentences without a full stop. The steps of a cycle follow, one per line, with enough
- * digits to verify the factor.
+ * Describes the work of a detector in sentences without a full stop. The steps of a cycle follow, one per line, with six
+ * digits; the report has all.
  */
 final class ArbitrageNarration implements Function<TraceEvent, Optional<String>> {
 
-    private static final int DECIMALS = 12;
+    private static final int DIGITS = 6;
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final double NANOS = 1e9;
 
@@ -40,7 +41,6 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
                 case RENEWAL -> node + " renews its subscription to " + sent.feed();
                 case SILENCE -> node + " subscribes to " + sent.feed() + " again";
             })
-            .on(CycleFound.class, (node, found) -> node + " finds " + headline(found.cycle()))
             .on(
                     CycleEnded.class,
                     (node, ended) ->
@@ -56,10 +56,17 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
                     (node, resumed) -> node + " receives quotes again after " + seconds(resumed.after()));
 
     private final Map<Address, Integer> expiredInARow = new HashMap<>();
+    private final Multiset<String> finds = HashMultiset.create();
 
     @Override
     public Optional<String> apply(TraceEvent event) {
-        if (event.subject() instanceof QuotesReceived received) {
+        if (event.subject() instanceof CycleFound found) {
+            String find = event.node().host() + " finds " + found.cycle().route();
+            int times = finds.add(find, 1) + 1;
+            return Optional.of(find + (times == 1 ? "" : " again (" + times + " times)") + ", factor "
+                    + digits(found.cycle().factor()) + " (+"
+                    + Numbers.significant(100 * found.cycle().profit(), DIGITS) + "\u00a0%)");
+        } else if (event.subject() instanceof QuotesReceived received) {
             if (received.inForce() > 0) {
                 expiredInARow.remove(event.node());
             } else if (received.stale() > 0 && expiredInARow.merge(event.node(), 1, Integer::sum) == EXPIRED_IN_A_ROW) {
@@ -71,38 +78,23 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
         return SENTENCES.apply(event);
     }
 
-    /** The route and profit of a cycle: {@code USD → EUR → CAD → USD, factor 1.007144970000 (+0.7145 %)}. */
-    private static String headline(Cycle cycle) {
-        return cycle.route() + ", factor " + decimals(cycle.factor(), DECIMALS) + " (+" + percent(cycle.profit())
-                + " %)";
-    }
-
-    /** The trades with 100 units, one per line: {@code 100.0000000000 USD × 0.741 = 74.1000000000 EUR}. */
+    /** The trades with 100 units, one per line: {@code 100 USD × 0.741 = 74.1 EUR}. */
     static ImmutableList<String> steps(TraceEvent event) {
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         if (event.subject() instanceof CycleFound found) {
             BigDecimal amount = HUNDRED;
             for (Step step : found.cycle().steps()) {
                 BigDecimal got = step.exchange(amount);
-                lines.add("  " + decimals(amount, DECIMALS - 2) + " " + step.from()
-                        + " × " + step.rate().toPlainString()
-                        + " = " + decimals(got, DECIMALS - 2) + " " + step.to()
-                        + (step.isInverse() ? ", as 1 / " + step.price().toPlainString() : ""));
+                lines.add("  " + digits(amount) + " " + step.from() + " × " + digits(step.rate()) + " = " + digits(got)
+                        + " " + step.to() + (step.isInverse() ? ", as 1 / " + digits(step.price()) : ""));
                 amount = got;
             }
         }
         return lines.build();
     }
 
-    private static String decimals(BigDecimal number, int decimals) {
-        return number.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
-    }
-
-    private static String percent(double profit) {
-        BigDecimal percent = BigDecimal.valueOf(profit).multiply(HUNDRED).round(new MathContext(4));
-        return percent.abs().compareTo(BigDecimal.valueOf(1, 4)) < 0
-                ? String.format(Locale.ROOT, "%.3e", percent)
-                : percent.toPlainString();
+    private static String digits(BigDecimal number) {
+        return Numbers.significant(number.doubleValue(), DIGITS);
     }
 
     private static String seconds(Duration time) {

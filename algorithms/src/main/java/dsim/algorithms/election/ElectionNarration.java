@@ -9,6 +9,7 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.trace.TraceEvent;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +21,12 @@ import java.util.function.Function;
  */
 public final class ElectionNarration implements Function<TraceEvent, Optional<String>> {
 
+    private static final int ELSEWHERE_MAX = 10_000;
+
     private final ImmutableMap<Class<?>, String> words;
     private final Function<Object, String> content;
     private final Map<Address, ProcessId> ids = new LinkedHashMap<>();
+    private final Map<String, ProcessId> elsewhere = new HashMap<>();
     private boolean someoneElected;
 
     /**
@@ -73,12 +77,22 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         return Optional.ofNullable(words.get(message.getClass())).map(name -> name + content.apply(message));
     }
 
-    private static String name(Address node) {
-        return node.name();
+    /** Notes where members listen, so that those of other programs have their ids as their only names. */
+    public void learn(Map<ProcessId, Address> members) {
+        members.forEach((id, listener) -> {
+            if (!listener.name().equals(listener.host()) && elsewhere.size() < ELSEWHERE_MAX) {
+                elsewhere.put(listener.name(), id);
+            }
+        });
+    }
+
+    private String name(Address node) {
+        ProcessId id = elsewhere.get(node.name());
+        return id == null ? node.name() : id.toString();
     }
 
     /** The name of the node with an id; the id itself for a member of another program. */
-    private String name(ProcessId id) {
+    public String name(ProcessId id) {
         return ids.entrySet().stream()
                 .filter(member -> member.getValue().equals(id))
                 .map(member -> name(member.getKey()))

@@ -26,8 +26,11 @@ final class GcdNarration {
     static final Sentences SENTENCES = new Sentences()
             .on(
                     Registered.class,
-                    (node, joined) -> node + " registers " + joined.id() + " at " + joined.listener() + ": "
-                            + members(joined.members()))
+                    (node, joined) -> node + " registers "
+                            + (joined.listener().name().contains(":")
+                                    ? ""
+                                    : joined.listener().name() + " as ") + joined.id() + " at " + joined.listener()
+                            + ": " + members(joined.members()))
             .on(Evicted.class, (node, evicted) -> node + " removes " + evicted.id())
             .on(
                     ListSent.class,
@@ -47,7 +50,6 @@ final class GcdNarration {
                     MemberUnreachable.class,
                     (node, silent) -> node + " gets no answer from " + silent.member() + ": " + silent.why())
             .on(MembersReceived.class, (node, received) -> node + " has joined: " + members(received.members()))
-            .on(AcceptedLeader.class, (node, accepted) -> node + " follows " + accepted.leader())
             .on(
                     FailureFeigned.class,
                     (node, feigned) -> String.format(
@@ -62,7 +64,16 @@ final class GcdNarration {
     /** Observations and election messages of members of lab 2, without probes. */
     static Function<TraceEvent, Optional<String>> ofElections() {
         ElectionNarration election = new ElectionNarration(GroupMessage.COUNTED);
-        return event -> SENTENCES.apply(event).or(() -> election.apply(event));
+        return event -> {
+            if (event.subject() instanceof GroupMessage.Members list) {
+                election.learn(list.members());
+            } else if (event.subject() instanceof GroupMessage.Election request) {
+                election.learn(request.members());
+            } else if (event.subject() instanceof AcceptedLeader accepted) {
+                return Optional.of(event.node().host() + " follows " + election.name(accepted.leader()));
+            }
+            return SENTENCES.apply(event).or(() -> election.apply(event));
+        };
     }
 
     /** Names the program whose request a GCD refuses: the sender of the last message. */

@@ -155,7 +155,7 @@ final class LiveBully implements LiveObserver {
             failure = Optional.empty();
         } else if (event.subject() instanceof BecameLeader leads) {
             leaders.put(node, leads.self().toString());
-            ownLeaders.put(leads.self().toString(), node + " of this run");
+            ownLeaders.put(leads.self().toString(), node);
         } else if (event.subject() instanceof AcceptedLeader follows) {
             leaders.put(node, follows.leader().toString());
         } else if (event.subject() instanceof ElectionObservation) {
@@ -192,18 +192,26 @@ final class LiveBully implements LiveObserver {
                 .build();
         String cost = "This run has sent " + Numbers.counted(sent.size(), "election message") + " and received "
                 + Numbers.grouped(received.size()) + ".";
-        return ImmutableList.of(ofMembers, messages, Answer.of(outcome(), cost).showing(messages));
+        return ImmutableList.of(ofMembers, messages, Answer.of(cost, outcome()).showing(messages));
     }
 
     private String outcome() {
         ImmutableSet<String> followed = ImmutableSet.copyOf(leaders.values());
         if (followed.size() > 1) {
-            return "At the end, the members of this run disagree on the leader: " + String.join(", ", followed) + ".";
+            return "At the end, the members of this run disagree on the leader: "
+                    + followed.stream().map(this::name).collect(Collectors.joining(", ")) + ".";
         }
         String leader = followed.stream().findFirst().orElse(NONE);
         return leader.equals(NONE)
                 ? "At the end, no member of this run knows a leader."
-                : "At the end, the leader is " + leader + ", which is "
-                        + ownLeaders.getOrDefault(leader, "a member of another program") + ".";
+                : "At the end, the leader is " + name(leader)
+                        + (ownLeaders.containsKey(leader)
+                                ? ", a member of this run with the identity " + leader
+                                : ", a member of another program")
+                        + ".";
+    }
+
+    private String name(String identity) {
+        return ownLeaders.getOrDefault(identity, identity);
     }
 }

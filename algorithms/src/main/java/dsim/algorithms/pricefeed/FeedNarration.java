@@ -7,11 +7,13 @@ import dsim.algorithms.pricefeed.FeedObservation.ScriptFinished;
 import dsim.algorithms.pricefeed.FeedObservation.Subscribed;
 import dsim.algorithms.pricefeed.FeedObservation.SubscriptionExpired;
 import dsim.algorithms.pricefeed.FeedObservation.SubscriptionRefused;
-import java.util.Locale;
+import dsim.document.Numbers;
 import java.util.stream.Collectors;
 
 /** Describes a run of a price feed. */
 final class FeedNarration {
+    private static final int DIGITS = 6;
+
     static final Sentences SENTENCES = new Sentences()
             .on(
                     Subscribed.class,
@@ -28,9 +30,9 @@ final class FeedNarration {
             .on(
                     Planted.class,
                     (node, planted) -> node + " plants " + route(planted)
-                            + String.format(Locale.ROOT, ", factor %.12f, by ", planted.factor())
+                            + ", factor " + Numbers.significant(planted.factor(), DIGITS) + ", by "
                             + planted.quotes().stream()
-                                    .map(quote -> quote.market() + " " + quote.price())
+                                    .map(quote -> quote.market() + " " + Numbers.significant(quote.price(), DIGITS))
                                     .collect(Collectors.joining(", ")))
             .on(
                     Published.class,

@@ -11,7 +11,7 @@ final class Headline {
 
     private Headline() {}
 
-    /** The question that the document answers: its fact with the key {@code question}. */
+    /** The question that the document answers: its fact with the label {@code question}. */
     static Optional<String> question(Document document) {
         return document.sections().stream()
                 .filter(Facts.class::isInstance)
@@ -22,7 +22,7 @@ final class Headline {
     }
 
     static boolean isQuestion(Facts.Fact fact) {
-        return fact.key().equals("question");
+        return fact.label().equals("question");
     }
 
     /** Whether the document has passed only because its table {@code checks} is empty. People get no verdict then. */

@@ -51,6 +51,24 @@ final class Glossary {
                     "The rule by which a new gossip peer connects to the half of the known peers that have the most"
                             + " links. It spreads the degrees evenly, so it gives no power law. 'explain attach' lists the"
                             + " other rules.")
+            .put(
+                    "top-half-exclusive",
+                    "The rule top-half, where the newcomer does not count itself among the peers whose half it takes. It gives no power law either.")
+            .put(
+                    "uniform",
+                    "The rule by which a new gossip peer connects to random peers, all equally likely. The share of peers falls exponentially with the degree, which is no power law. For a latency, uniform is the distribution of A..B.")
+            .put(
+                    "preferential",
+                    "The rule by which a new gossip peer with m links selects a peer that has k links with the weight k + a (Barabási and Albert for a = 0). Large degrees follow a power law with α = 3 + a/m.")
+            .put(
+                    "capped-random",
+                    "The rule by which a new gossip peer connects to random peers that have fewer than most-links links. Nearly all peers end with that many, so it gives no power law.")
+            .put(
+                    "everybody",
+                    "The rule by which a new gossip peer connects to all known peers, so that all have the same degree.")
+            .put(
+                    "discrete-fit",
+                    "The estimate of α to quote. It treats degrees as whole numbers, and fits the tail from the degree x_min up by maximum likelihood (Clauset, Shalizi and Newman 2009). It has a meaning only if the test finds a power law.")
             .put("shrink", "To remove nodes, faults and time from a failing scenario for as long as it still fails.")
             .buildOrThrow();
 

@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
@@ -149,7 +148,7 @@ final class ListCommand implements Callable<Integer> {
                                                 Integer.toString(
                                                         group.getValue().size()),
                                                 2),
-                                        "such as " + example(group.getValue())))
+                                        description(group.getValue())))
                                 .toList(),
                         console.screen().width())
                 .forEach(text::line);
@@ -164,12 +163,9 @@ final class ListCommand implements Callable<Integer> {
         console.out().print(text);
     }
 
-    /** The first scenario that is no exercise. */
-    private static String example(Collection<String> names) {
-        return names.stream()
-                .filter(name -> !name.contains("-bug-"))
-                .findFirst()
-                .orElse(names.iterator().next());
+    /** The topic of the main algorithm of a group: the beginning of its summary. */
+    private String description(Collection<String> names) {
+        return "";
     }
 
     /** Only the names, where their descriptions would not fit a screen. */
@@ -207,7 +203,10 @@ final class ListCommand implements Callable<Integer> {
     /** In the short form, as much of it as lets all scenarios fit a screen. */
     private String question(Scenario scenario, int scenarios) {
         int room = Math.max(1, LINES_MAX / scenarios) * (console.screen().width() - NAME_WIDTH);
-        return isBrief() ? Ascii.truncate(scenario.question(), room, "…") : scenario.question();
+        String question = scenario.question();
+        return isBrief() && question.length() > room
+                ? question.substring(0, question.lastIndexOf(' ', room - 2) + 1) + "…"
+                : question;
     }
 
     private ImmutableList<Word> parameters() {

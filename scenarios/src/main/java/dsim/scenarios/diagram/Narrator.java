@@ -3,8 +3,10 @@ package dsim.scenarios.diagram;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
-import dsim.scenarios.compile.FaultType;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.FaultText;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Describes the events of one run in sentences: those of the algorithms, and the faults. It has to see every event. */
 public final class Narrator {
@@ -22,7 +23,14 @@ public final class Narrator {
     private final Map<Address, Voice> voices = new HashMap<>();
     private final Set<Address> crashed = new HashSet<>();
 
+    /** The faults by the text that their events have. */
+    private final Map<String, FaultSchedule.Entry> faults = new HashMap<>();
+
+    private final FaultText words;
+
     public Narrator(Scenario scenario) {
+        this.words = new FaultText(scenario);
+        scenario.withDrawnFaults().faults().entries().forEach(fault -> faults.put(fault.text(), fault));
         for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
             Voice voice = new Voice(algorithm, algorithm.narrator());
             scenario.groupsThatRun(algorithm).stream()
@@ -34,8 +42,8 @@ public final class Narrator {
     /** The sentence about the next event, without a full stop; empty if there is nothing to say. */
     public Optional<String> sentence(TraceEvent event) {
         return switch (event.kind()) {
-            case FAULT -> ofNetwork(event, " begins");
-            case FAULT_END -> ofNetwork(event, " is over");
+            case FAULT -> ofNetwork(event);
+            case FAULT_END -> ofNetwork(event).map(fault -> "this fault ends: " + fault);
             default ->
                 Optional.ofNullable(voices.get(event.node())).flatMap(voice -> {
                     Optional<String> usual = ofHost(event);
@@ -64,11 +72,13 @@ public final class Narrator {
         };
     }
 
-    /** Faults of nodes are described by the events of the nodes. */
-    private static Optional<String> ofNetwork(TraceEvent event, String how) {
-        String text = event.subject().toString();
-        boolean isOfNodes = Stream.of(FaultType.CRASH, FaultType.RESTART, FaultType.PAUSE)
-                .anyMatch(word -> text.startsWith(word + " "));
-        return isOfNodes ? Optional.empty() : Optional.of(text + how);
+    /** Faults of nodes are described by the events of the nodes. A duration is left out, since the end is an event too. */
+    private Optional<String> ofNetwork(TraceEvent event) {
+        return Optional.ofNullable(faults.get(event.subject().toString()))
+                .filter(entry -> !(entry.fault() instanceof Fault.Crash
+                        || entry.fault() instanceof Fault.Restart
+                        || entry.fault() instanceof Fault.Pause))
+                .map(entry -> words.of(
+                        new FaultSchedule.Entry(entry.at(), Optional.empty(), entry.fault(), true, entry.text())));
     }
 }

@@ -4,33 +4,40 @@ import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.fault.Fault;
 import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.MessageIdentity;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Describes faults, and the nodes that they concern, in words. */
-final class FaultText {
+public final class FaultText {
 
     private static final int NAMES_MAX = 4;
 
     private final Scenario scenario;
 
-    FaultText(Scenario scenario) {
+    public FaultText(Scenario scenario) {
         this.scenario = scenario;
+    }
+
+    /** What a fault is to do, such as {@code the leader crashes for 3 s}. */
+    public String of(FaultSchedule.Entry entry) {
+        return phrase(new FaultReport.Line(entry, OptionalLong.empty(), OptionalLong.empty(), 0, ""));
     }
 
     /** What a fault has done, such as {@code p7 crashes for 3 s}. */
     String of(FaultReport.Line line) {
-        String lasting =
-                line.entry().lasting().map(each -> " for " + time(each)).orElse("");
-        return (line.affected() == 0 ? "planned, but without effect: " : "") + phrase(line, lasting);
+        return (line.affected() == 0 ? "planned, but without effect: " : "") + phrase(line);
     }
 
-    private String phrase(FaultReport.Line line, String lasting) {
+    private String phrase(FaultReport.Line line) {
+        String lasting =
+                line.entry().lasting().map(each -> " for " + time(each)).orElse("");
         Fault fault = line.entry().fault();
         if (fault instanceof Fault.Crash crash) {
             return subject(line, crash.nodes(), " crashes", " crash") + lasting;

@@ -32,8 +32,10 @@ final class RunAnswer {
 
     private final RunResult result;
     private final RunStory story;
+    private final boolean isLive;
 
-    RunAnswer(RunResult result) {
+    RunAnswer(RunResult result, boolean isLive) {
+        this.isLive = isLive;
         this.result = result;
         this.story = new RunStory(result);
     }
@@ -163,8 +165,12 @@ final class RunAnswer {
     private String messages() {
         long sent = (long) count("messages.sent");
         long dropped = (long) count("messages.dropped");
+        String received = isLive
+                ? "This run has received " + Numbers.counted((long) count("messages.delivered"), "message")
+                        + " and sent "
+                : "";
         if (sent == 0) {
-            return "The nodes send no message.";
+            return isLive ? received + "none." : "The nodes send no message.";
         }
         Measured types = result.metrics().get("messages.by-type");
         Map<String, Double> counts = types == null ? ImmutableMap.of() : types.parts();
@@ -173,9 +179,11 @@ final class RunAnswer {
                 .limit(TYPES_MAX)
                 .map(type -> Numbers.grouped(type.getValue(), 0) + "\u00a0" + type.getKey())
                 .collect(Collectors.joining(", "));
-        return "The nodes send " + Numbers.counted(sent, "message") + " (" + most
-                + (counts.size() > TYPES_MAX ? " and others" : "") + ")"
-                + (dropped == 0 ? "." : "; " + Numbers.grouped(dropped) + (dropped == 1 ? " is" : " are") + " lost.");
+        return (isLive ? received + Numbers.grouped(sent) : "The nodes send " + Numbers.counted(sent, "message")) + " ("
+                + most + (counts.size() > TYPES_MAX ? " and others" : "") + ")"
+                + (dropped == 0
+                        ? "."
+                        : "; " + Numbers.grouped(dropped) + (dropped == 1 ? " is" : " are") + " dropped.");
     }
 
     private double count(String metric) {

@@ -193,9 +193,10 @@ public final class RunReport {
         }
         Answer ofCommand = Answer.in(sections);
         if (world != World.SIMULATED && !ofCommand.sentences().isEmpty()) {
-            return new RunAnswer(result).only(ofCommand);
+            return new RunAnswer(result, world != World.SIMULATED).only(ofCommand);
         }
-        Answer answer = new RunAnswer(result).with(Answer.in(Iterables.concat(result.sections(), sections)));
+        Answer answer = new RunAnswer(result, world != World.SIMULATED)
+                .with(Answer.in(Iterables.concat(result.sections(), sections)));
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
@@ -281,7 +282,8 @@ public final class RunReport {
         header.add(new Fact("scenario", "", scenario.name()));
         header.add(new Fact("seed", "", seed(scenario.seed())));
         if (!scenario.question().isEmpty()) {
-            header.add(Facts.fact("question", scenario.question()));
+            header.add(new Fact(
+                    "question", world == World.SIMULATED ? "question" : "question if simulated", scenario.question()));
         }
         if (!scenario.expected().isEmpty() && world == World.SIMULATED) {
             header.add(Facts.fact("expected", scenario.expected()));

@@ -98,8 +98,8 @@ public final class BitcoinNarration {
                             + rejected.from().name() + " (" + word(rejected.reaction()) + "): " + rejected.evidence())
             .on(
                     PeerMisbehaved.class,
-                    (node, misbehaved) -> misbehaved.from().name() + " " + printable(misbehaved.evidence()) + "; "
-                            + node + " " + word(misbehaved.reaction()))
+                    (node, misbehaved) -> misbehaved.from().name() + " misbehaves (" + printable(misbehaved.evidence())
+                            + "); " + node + " " + word(misbehaved.reaction()))
             .on(
                     PeerObservation.Connected.class,
                     (node, connected) ->

@@ -2,9 +2,12 @@ package dsim.algorithms.bitcoin.report;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.bitcoin.chain.Block;
+import dsim.algorithms.bitcoin.chain.BlockHeader;
+import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.algorithms.bitcoin.tamper.Tampering;
 import dsim.algorithms.bitcoin.validation.Validation;
 import dsim.document.Column;
+import dsim.document.Numbers;
 import dsim.document.Table;
 import java.util.List;
 
@@ -45,6 +48,19 @@ final class BlockAnswer {
 
     private static String reaction(Validation validation) {
         return validation.isValid() ? "✓ find no violation" : "✗ reject it";
+    }
+
+    /** Why the tampered block has a valid proof of work; empty if it has none, or that of the original. */
+    static String proofOfWork(TamperedBlock it) {
+        BlockHeader header = it.tampering().last().block().header();
+        if (!header.hasProofOfWork() || header.equals(it.tampering().original().header())) {
+            return "";
+        }
+        return it.isLucky()
+                ? "The new hash meets the target by luck, as 1 in "
+                        + Numbers.grouped(Miner.expectedTries(header).doubleValue(), 0)
+                        + " does here. On the main network at most 1 in 4 billion does, so the block would have to be mined again."
+                : "The block was mined again: " + it.mining() + ".";
     }
 
     /** Why nodes reject a tampered block that is invalid. */

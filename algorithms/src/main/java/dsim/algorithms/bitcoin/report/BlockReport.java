@@ -173,6 +173,7 @@ final class BlockReport {
                 "The change redirects "
                         + Amount.inBitcoins(output(block, change).value()) + " BTC, output " + change.output()
                         + " of transaction " + change.transaction() + ".",
+                BlockAnswer.proofOfWork(it),
                 it.last().isValid() ? verdict : BlockAnswer.rejection(it.last()));
         Answer shown = answer.showing(Facts.of("", "", new Fact("", "hash", block.hash())), beforeAndAfter(it));
         return reactions.map(shown::showing).orElse(shown);

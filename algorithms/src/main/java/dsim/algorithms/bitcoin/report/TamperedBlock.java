@@ -68,6 +68,13 @@ record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations,
                 : "first transaction after the coinbase";
     }
 
+    /** Whether the changed header meets the target with the nonce of the original. */
+    boolean isLucky() {
+        BlockHeader original = tampering.original().header();
+        BlockHeader changed = tampering.last().block().header();
+        return !changed.equals(original) && changed.nonce() == original.nonce() && changed.hasProofOfWork();
+    }
+
     /** The validation of the variant with the most corrections. */
     Validation last() {
         return validations.get(validations.size() - 1);

@@ -1,15 +1,30 @@
 package dsim.algorithms.gossip.lab;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Param;
+import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.document.Section;
 import dsim.trace.TraceEvent;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
-/** Follows {@code live gossip-peer}: the run fails if no peer joins. */
+/** Reports the neighbours of {@code live gossip-peer}. The run fails if no peer joins. */
 final class LivePeers implements LiveObserver {
 
-    private boolean hasJoined;
+    private static final int NAMES_MAX = 5;
+
+    private final SetMultimap<String, String> neighbours = LinkedHashMultimap.create();
+    private final Set<String> joined = new LinkedHashSet<>();
+    private long received;
     private String cause = "";
 
     record Options(
@@ -25,14 +40,48 @@ final class LivePeers implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
-        hasJoined |= event.subject() instanceof Joined;
-        if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Unknown) {
+        String peer = event.node().host();
+        if (event.subject() instanceof Joined) {
+            joined.add(peer);
+        } else if (event.subject() instanceof GossipObservation.NeighboursAdded added) {
+            added.neighbours()
+                    .forEach(neighbour ->
+                            neighbours.put(peer, neighbour.address().name()));
+        } else if (event.subject() instanceof GossipObservation.DeclaredDead dead) {
+            neighbours.remove(peer, dead.neighbour().address().name());
+        } else if (event.subject() instanceof LabObservation.GossipReceived) {
+            received++;
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Unknown) {
             cause = " with a list. " + event.peer().host() + " answers in another dialect: try another --dialect";
         }
     }
 
     @Override
     public Optional<String> failure() {
-        return hasJoined ? Optional.empty() : Optional.of("too few seeds answered" + cause);
+        return joined.isEmpty() ? Optional.of("too few seeds answered" + cause) : Optional.empty();
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        String messages = "This run has received " + Numbers.counted(received, "new gossip message") + ".";
+        return joined.isEmpty()
+                ? ImmutableList.of()
+                : ImmutableList.of(Answer.of(
+                        messages, joined.size() == 1 ? neighboursOf(Iterables.getOnlyElement(joined)) : degrees()));
+    }
+
+    private String neighboursOf(String peer) {
+        Set<String> names = neighbours.get(peer);
+        return "At the end, " + peer + " has " + Numbers.counted(names.size(), "neighbour")
+                + (names.isEmpty() ? "" : ": ") + String.join(", ", Iterables.limit(names, NAMES_MAX))
+                + (names.size() > NAMES_MAX ? " and others." : ".");
+    }
+
+    private String degrees() {
+        IntSummaryStatistics counts =
+                joined.stream().mapToInt(peer -> neighbours.get(peer).size()).summaryStatistics();
+        return "At the end, the " + joined.size() + " peers that have joined have "
+                + (counts.getMin() == counts.getMax() ? "" : counts.getMin() + " to ")
+                + Numbers.counted(counts.getMax(), "neighbour") + " each.";
     }
 }

@@ -43,7 +43,8 @@ public final class TorrentClient {
                                 .storage(TorrentOptions.Fetch::storage)
                                 .observer(request -> new TransferReport(
                                         request.config().torrent(),
-                                        request.options().trackers().note())))
+                                        request.options().trackers().note(),
+                                        request.options().place())))
                 .live(
                         "torrent-seed",
                         "uploads the files of a torrent to BitTorrent clients",
@@ -53,7 +54,8 @@ public final class TorrentClient {
                                 .storage(TorrentOptions.Seed::storage)
                                 .observer(request -> new TransferReport(
                                         request.config().torrent(),
-                                        request.options().trackers().note())))
+                                        request.options().trackers().note(),
+                                        request.options().place())))
                 .build();
     }
 

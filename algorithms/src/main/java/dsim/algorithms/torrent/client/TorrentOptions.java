@@ -36,6 +36,10 @@ final class TorrentOptions {
             return TorrentOptions.scenario(Metainfo.parse(torrent), trackers());
         }
 
+        String place() {
+            return TorrentOptions.place(torrent, out);
+        }
+
         Storage<TorrentMessage> storage(Path directory) {
             try {
                 Path folder = Files.createDirectories(directory.resolve(out));
@@ -64,6 +68,10 @@ final class TorrentOptions {
             return TorrentOptions.scenario(Metainfo.parse(torrent), trackers());
         }
 
+        String place() {
+            return TorrentOptions.place(torrent, dir);
+        }
+
         Storage<TorrentMessage> storage(Path directory) {
             Metainfo metainfo = Metainfo.parse(torrent);
             try {
@@ -89,6 +97,10 @@ final class TorrentOptions {
                 + quoted(new TorrentSource(metainfo.torrent(), trackers.first())) + ", tracker: "
                 + quoted(trackers.first().address()) + ", trackers: "
                 + trackers.tiers().stream().map(TorrentOptions::quoted).toList() + "}}}";
+    }
+
+    private static String place(ByteString torrent, String folder) {
+        return "'" + Metainfo.parse(torrent).name() + "' in the folder '" + folder + "'";
     }
 
     private static String quoted(Object value) {

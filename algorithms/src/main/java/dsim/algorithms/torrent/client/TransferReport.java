@@ -14,6 +14,7 @@ import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCorrupt;
+import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -37,6 +38,7 @@ final class TransferReport implements LiveObserver {
     private record Sample(long atNanos, long bytes) {}
 
     private final Optional<String> note;
+    private final String place;
     private final Torrent torrent;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private long joinedAt;
@@ -57,7 +59,13 @@ final class TransferReport implements LiveObserver {
 
     private Optional<String> trackerProblem = Optional.of(SILENT);
 
-    TransferReport(TorrentSource source, Optional<String> note) {
+    /**
+     * Follows a transfer.
+     *
+     * @param place the name and the folder of the files, in words
+     */
+    TransferReport(TorrentSource source, Optional<String> note, String place) {
+        this.place = place;
         this.note = note;
         this.tracker = source.tracker();
         this.torrent = source.torrent();
@@ -186,16 +194,29 @@ final class TransferReport implements LiveObserver {
     @Override
     public ImmutableList<Section> sections() {
         double seconds = (lastAt - joinedAt) / NANOS;
-        return ImmutableList.of(Facts.of(
-                "transfer",
-                "transfer",
-                Facts.fact("pieces", stored + fetched + " of " + torrent.pieces()),
-                Facts.fact("stored-before", stored),
-                Facts.fact("received", megabytes(received)),
-                Facts.fact("sent", megabytes(sent)),
-                Facts.fact("rate", new Value.Quantity((received + sent) / MEGA / seconds, 1, "MB/s")),
-                Facts.fact("wrong-hashes", corrupt),
-                Facts.fact("dropped", dropped)));
+        return ImmutableList.of(
+                answer(),
+                Facts.of(
+                        "transfer",
+                        "transfer",
+                        Facts.fact("pieces", stored + fetched + " of " + torrent.pieces()),
+                        Facts.fact("stored-before", stored),
+                        Facts.fact("received", megabytes(received)),
+                        Facts.fact("sent", megabytes(sent)),
+                        Facts.fact("rate", new Value.Quantity((received + sent) / MEGA / seconds, 1, "MB/s")),
+                        Facts.fact("wrong-hashes", corrupt),
+                        Facts.fact("dropped", dropped)));
+    }
+
+    private Answer answer() {
+        return Answer.of(
+                "This run has received " + Numbers.counted(received, "byte") + " of the torrent's data and sent "
+                        + Numbers.grouped(sent) + ".",
+                corrupt == 0 ? "" : "It has discarded " + Numbers.counted(corrupt, "piece") + " with a wrong hash.",
+                stored + fetched == torrent.pieces()
+                        ? place + " is complete: " + Numbers.counted(torrent.length(), "byte")
+                                + ", all hashes verified."
+                        : "");
     }
 
     private static Value megabytes(long bytes) {

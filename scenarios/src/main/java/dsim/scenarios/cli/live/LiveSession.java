@@ -222,8 +222,11 @@ final class LiveSession {
         Narration narration =
                 new Narration(run.scenario(), console).listening(listening).before(progress::clear);
         run.listener(event -> {
-            narration.on(event);
-            console.out().flush();
+            if (observer.retryWith().isEmpty()
+                    || observer.failure().isEmpty()) { // a second run will follow such a failure
+                narration.on(event);
+                console.out().flush();
+            }
         });
     }
 
