@@ -2,6 +2,7 @@ package dsim.algorithms.bully;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
@@ -12,6 +13,8 @@ import dsim.algorithms.election.ElectionHistory.Prediction;
 import dsim.algorithms.election.ObservedElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
+import dsim.algorithms.election.study.Comparison;
+import dsim.algorithms.election.study.Comparison.Start;
 import dsim.algorithms.election.study.ElectionTrial;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.algorithms.election.study.ElectionTrial.Situation;
@@ -42,6 +45,17 @@ public final class BullyTheory {
             new Situation("highest node crashed", "d² + n − 1, d nodes above the starter", Role.POPULATION);
     private static final Situation ALL_NOTICE = new Situation("highest crashed, all others start", "n² − n", Role.NONE);
     private static final Situation FALSE_ALARM = new Situation("all nodes alive", "d(d + 1) + n − 1", Role.NONE);
+
+    static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
+            new Comparison(
+                    Start.ONE,
+                    1,
+                    CLOSED_FORMS.variable(),
+                    CLOSED_FORMS.best(),
+                    new ClosedForm("(2n² + 5n − 6)/6", BullyTheory::coordinatorCrashedMean),
+                    CLOSED_FORMS.worst(),
+                    ImmutableSet.of(CRASHED)),
+            Comparison.of(Start.ALL, 1, CLOSED_FORMS.worst(), ALL_NOTICE));
 
     private BullyTheory() {}
 

@@ -11,6 +11,7 @@ import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.study.ClosedForms;
+import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 
@@ -45,5 +46,10 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
     @Override
     public ClosedForms closedForms() {
         return ChangRobertsTheory.CLOSED_FORMS;
+    }
+
+    @Override
+    public ImmutableList<Comparison> comparisons() {
+        return ChangRobertsTheory.COMPARISONS;
     }
 }

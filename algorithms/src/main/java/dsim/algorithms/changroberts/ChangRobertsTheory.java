@@ -4,6 +4,7 @@ import com.google.common.base.Functions;
 import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
@@ -16,6 +17,8 @@ import dsim.algorithms.election.ElectionHistory.Prediction;
 import dsim.algorithms.election.ObservedElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
+import dsim.algorithms.election.study.Comparison;
+import dsim.algorithms.election.study.Comparison.Start;
 import dsim.algorithms.election.study.ElectionTrial;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.algorithms.election.study.ElectionTrial.Situation;
@@ -43,17 +46,34 @@ public final class ChangRobertsTheory {
             new ClosedForm("3n − 1", n -> best(n).total().all()),
             new ClosedForm("n·H(n) + n", n -> mean(n).total().all()),
             new ClosedForm("n(n + 1)/2 + n", n -> worst(n).total().all()),
-            (n, starters, placements) -> elections(n, placements));
+            (n, starters, placements) -> elections(n, starters, placements));
 
     private static final Situation BEST = new Situation("rising ids", "2n − 1 + n", Role.EXTREME);
     private static final Situation WORST = new Situation("falling ids", "n(n + 1)/2 + n", Role.EXTREME);
     private static final Situation RANDOM =
             new Situation("random order", "sum of distances to the next higher + n", Role.SAMPLE);
 
+    private static final Situation ONE_STARTS =
+            new Situation("one node starts", "2n + d, d hops to the highest", Role.NONE);
+
+    static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
+            new Comparison(
+                    Start.ONE,
+                    0,
+                    "the hops from the starter to the highest node: best 0, worst n − 1",
+                    new ClosedForm("2n", n -> startedByOne(n, 0).total().all()),
+                    new ClosedForm(
+                            "(5n − 1)/2",
+                            n -> startedByOne(n, (n - 1) / 2.0).total().all()),
+                    new ClosedForm("3n − 1", n -> startedByOne(n, n - 1).total().all()),
+                    ImmutableSet.of(ONE_STARTS)),
+            Comparison.of(Start.ALL, 0, CLOSED_FORMS, BEST, WORST, RANDOM));
+
     private ChangRobertsTheory() {}
 
-    /** The elections whose messages can be counted: the best, the worst and random placements. */
-    static ImmutableList<ElectionTrial> elections(int n, ImmutableList<Seed> placements) {
+    /** The elections whose messages can be counted: the best, the worst and random placements, and single starters. */
+    static ImmutableList<ElectionTrial> elections(
+            int n, ImmutableList<Integer> starters, ImmutableList<Seed> placements) {
         ImmutableList<Integer> rising = IntStream.rangeClosed(1, n).boxed().collect(ImmutableList.toImmutableList());
         ImmutableList.Builder<ElectionTrial> trials = ImmutableList.builder();
         trials.add(trial(BEST, rising, "rising", best(n)));
@@ -63,7 +83,21 @@ public final class ChangRobertsTheory {
                     ImmutableList.copyOf(new Rng(StreamKey.of(seed, "placement").with(n)).shuffled(rising));
             trials.add(trial(RANDOM, placed, "seed " + seed, placed(placed)));
         }
+        for (int i : starters) {
+            trials.add(ElectionTrial.of(
+                    ONE_STARTS,
+                    n,
+                    "p" + i,
+                    startedByOne(n, n - i),
+                    "nodes: {p: {run: chang-roberts, count: " + n + ", params: {initial-leader: highest}}}\n"
+                            + "workload: [{at: 2s, do: elect, node: p" + i + "}]\n"));
+        }
         return trials.build();
+    }
+
+    /** One ELECTION for each hop to the highest node, whose id then goes round. */
+    private static ElectionCost startedByOne(int n, double hops) {
+        return cost(n, hops + n);
     }
 
     private static ElectionTrial trial(

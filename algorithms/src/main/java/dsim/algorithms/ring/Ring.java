@@ -10,6 +10,7 @@ import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.study.ClosedForms;
+import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,5 +71,10 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
     @Override
     public ClosedForms closedForms() {
         return RingTheory.CLOSED_FORMS;
+    }
+
+    @Override
+    public ImmutableList<Comparison> comparisons() {
+        return RingTheory.COMPARISONS;
     }
 }

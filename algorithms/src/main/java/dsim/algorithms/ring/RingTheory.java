@@ -12,6 +12,8 @@ import dsim.algorithms.election.ElectionHistory.Prediction;
 import dsim.algorithms.election.ObservedElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
+import dsim.algorithms.election.study.Comparison;
+import dsim.algorithms.election.study.Comparison.Start;
 import dsim.algorithms.election.study.ElectionTrial;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.algorithms.election.study.ElectionTrial.Situation;
@@ -52,6 +54,16 @@ public final class RingTheory {
 
     /** Each of n elections carries lists of up to n nodes: more nodes take too much memory. */
     private static final int ALL_NOTICE_MAX = 256;
+
+    static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
+            Comparison.of(Start.ONE, 1, ONE_CRASHED, CRASHED),
+            Comparison.of(
+                    Start.ALL,
+                    1,
+                    new ClosedForm(
+                            ALL_NOTICE.formula(),
+                            n -> elections(n - 1, n - 1, 1).total().all()),
+                    ALL_NOTICE));
 
     private RingTheory() {}
 

@@ -80,8 +80,8 @@ final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Sort sort = SORTS.get(what);
-        if (sort == null && algorithm.isEmpty() && groups().containsKey(what)) {
-            printScenarios(groups().get(what));
+        if (sort == null && algorithm.isEmpty() && !beginningWith(what).isEmpty()) {
+            printScenarios(beginningWith(what));
         } else if (sort == null && !what.equals(SCENARIOS)) {
             throw new UsageException("unknown list '" + what + "'"
                     + UsageMistake.meant(
@@ -132,9 +132,20 @@ final class ListCommand implements Callable<Integer> {
         return !json && console.screen().isBrief();
     }
 
-    /** The names of the scenarios by their first word. */
+    /** The names of the scenarios by their first word, or by the two that name an algorithm such as chang-roberts. */
     private ImmutableListMultimap<String, String> groups() {
-        return Multimaps.index(console.algorithms().scenarios().names(), name -> name.replaceFirst("-.*", ""));
+        return Multimaps.index(
+                console.algorithms().scenarios().names(),
+                name -> Glossary.GROUPS.keySet().stream()
+                        .filter(group -> name.startsWith(group + "-"))
+                        .findFirst()
+                        .orElse(name.replaceFirst("-.*", "")));
+    }
+
+    private List<String> beginningWith(String word) {
+        return console.algorithms().scenarios().names().stream()
+                .filter(name -> (name + "-").startsWith(word + "-"))
+                .toList();
     }
 
     private void printGroups() {
@@ -148,7 +159,7 @@ final class ListCommand implements Callable<Integer> {
                                                 Integer.toString(
                                                         group.getValue().size()),
                                                 2),
-                                        description(group.getValue())))
+                                        description(group.getKey(), group.getValue())))
                                 .toList(),
                         console.screen().width())
                 .forEach(text::line);
@@ -163,9 +174,8 @@ final class ListCommand implements Callable<Integer> {
         console.out().print(text);
     }
 
-    /** The topic of the main algorithm of a group: the beginning of its summary. */
-    private String description(Collection<String> names) {
-        return "";
+    private static String description(String group, Collection<String> names) {
+        return Glossary.GROUPS.getOrDefault(group, "such as " + names.iterator().next());
     }
 
     /** Only the names, where their descriptions would not fit a screen. */

@@ -16,11 +16,11 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveRun;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.WorkerPool;
-import dsim.scenarios.yaml.ResourceLoader;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -85,13 +85,7 @@ final class StudyTrials implements Trials {
 
     @Override
     public ImmutableMap<String, Measurement> simulate(String yaml, String... overrides) {
-        RunResult result = ScenarioRun.evaluate(
-                reader.read(
-                                FILE,
-                                ResourceLoader.only(FILE, yaml.getBytes(StandardCharsets.UTF_8)),
-                                new Overrides(ImmutableList.copyOf(overrides), Optional.empty(), ImmutableMap.of()))
-                        .orThrow(),
-                interruption);
+        RunResult result = ScenarioRun.evaluate(read(yaml, overrides), interruption);
         if (interruption.isWanted()) {
             throw new CancellationException();
         }
@@ -103,8 +97,27 @@ final class StudyTrials implements Trials {
                 throw failure;
             }
         }
-        return ImmutableMap.copyOf(Maps.transformValues(
-                result.metrics(), measured -> new Measurement(measured.samples(), measured.value(), measured.parts())));
+        return ImmutableMap.copyOf(Maps.transformValues(result.metrics(), StudyTrials::measurement));
+    }
+
+    @Override
+    public Measurement measure(String metric, String yaml, String... overrides) {
+        try {
+            return measurement(ScenarioRun.measure(read(yaml, overrides), metric, interruption));
+        } catch (IllegalStateException e) {
+            throw interruption.isWanted()
+                    ? new CancellationException()
+                    : new IllegalStateException("a trial failed: " + e.getMessage(), e.getCause());
+        }
+    }
+
+    private Scenario read(String yaml, String... overrides) {
+        return reader.scenario(
+                FILE, yaml, new Overrides(ImmutableList.copyOf(overrides), Optional.empty(), ImmutableMap.of()));
+    }
+
+    private static Measurement measurement(Measured measured) {
+        return new Measurement(measured.samples(), measured.value(), measured.parts());
     }
 
     @Override

@@ -86,6 +86,21 @@ public final class ScenarioReader {
         return read(file, ResourceLoader.only(file, yaml.getBytes(StandardCharsets.UTF_8)), Overrides.none());
     }
 
+    /**
+     * Reads a text for its scenario alone. The rest of a {@link ParseResult} takes as long again.
+     *
+     * @throws IllegalArgumentException if it has errors
+     */
+    public Scenario scenario(String file, String yaml, Overrides overrides) {
+        ResourceLoader files = ResourceLoader.only(file, yaml.getBytes(StandardCharsets.UTF_8));
+        Diagnostics diagnostics = new Diagnostics();
+        return new ScenarioTree(files, diagnostics)
+                .of(file, overrides)
+                .filter(tree -> diagnostics.isClean())
+                .flatMap(tree -> compile(nameOf(file), tree, files))
+                .orElseGet(() -> read(file, files, overrides).orThrow());
+    }
+
     static String nameOf(String file) {
         return file.replaceFirst("^.*[/\\\\]", "").replaceFirst("(?i)\\.ya?ml$", "");
     }

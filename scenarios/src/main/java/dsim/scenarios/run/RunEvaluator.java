@@ -76,30 +76,44 @@ public final class RunEvaluator {
 
     private record Gauge(MetricDefinition.Unit unit, Metric metric) {}
 
-    /** Creates the evaluator of a run that has not started, and that other programs may take part in. */
-    public RunEvaluator(Scenario scenario) {
-        this(scenario, true, true);
+    /**
+     * What the result of a run is needed for.
+     *
+     * @param hasReport whether it needs sections, theory, warnings, and the checkpoints of the digest
+     * @param isLive whether another program may hold a role
+     * @param onlyMetric if present, it needs no digest and, apart from those that the scenario names, no other metric
+     */
+    record Purpose(boolean hasReport, boolean isLive, Optional<String> onlyMetric) {
+
+        static final Purpose REPORT = new Purpose(true, false, Optional.empty());
+        static final Purpose LIVE_REPORT = new Purpose(true, true, Optional.empty());
+        static final Purpose NUMBERS = new Purpose(false, false, Optional.empty());
+
+        boolean needs(MetricDefinition metric) {
+            return onlyMetric.isEmpty() || onlyMetric.get().equals(metric.name());
+        }
     }
 
-    /**
-     * Creates the evaluator of a run that has not started.
-     *
-     * @param hasReport whether the result needs sections, theory, warnings, and the checkpoints of the digest
-     * @param isLive whether another program may hold a role
-     */
-    RunEvaluator(Scenario scenario, boolean hasReport, boolean isLive) {
+    /** Creates the evaluator of a run that has not started, and that other programs may take part in. */
+    public RunEvaluator(Scenario scenario) {
+        this(scenario, Purpose.LIVE_REPORT);
+    }
+
+    RunEvaluator(Scenario scenario, Purpose purpose) {
         this.scenario = scenario;
-        this.hasReport = hasReport;
+        this.hasReport = purpose.hasReport();
         this.digest = hasReport ? new Digest() : Digest.withoutCheckpoints();
-        sinks.add(digest);
+        if (purpose.onlyMetric().isEmpty()) {
+            sinks.add(digest);
+        }
         this.requests = new RequestReport(scenario, views.of(Aggregate.REQUESTS));
-        measure();
+        measure(purpose);
         scenario.claims().forEach(this::expect);
         this.roles = trackers();
         sinks.addAll(0, views.all());
         sinks.addAll(0, deadlines);
         this.changes = roles.entrySet().stream()
-                .map(role -> new RoleChanges(role.getKey(), role.getValue(), isLive))
+                .map(role -> new RoleChanges(role.getKey(), role.getValue(), purpose.isLive()))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -124,11 +138,16 @@ public final class RunEvaluator {
     }
 
     /** Adds the metrics of every run, of the algorithms, and of the scenario. */
-    private void measure() {
+    private void measure(Purpose purpose) {
         for (MetricDefinition each : RunMetrics.ALL) { // they read shared aggregates, which receive the events
-            gauges.put(each.name(), new Gauge(each.unit(), each.metric().apply(views)));
+            if (purpose.needs(each)) {
+                gauges.put(each.name(), new Gauge(each.unit(), each.metric().apply(views)));
+            }
         }
-        scenario.groups().forEach(group -> group.algorithm().metrics().forEach(this::add));
+        scenario.groups().stream()
+                .flatMap(group -> group.algorithm().metrics().stream())
+                .filter(purpose::needs)
+                .forEach(this::add);
         scenario.measures().forEach(this::add);
         for (ExpectationSpec claim : scenario.claims()) {
             if (claim instanceof ExpectationSpec.AtEnd atEnd) {

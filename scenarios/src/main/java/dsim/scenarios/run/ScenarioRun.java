@@ -2,6 +2,7 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.codec.Transport;
@@ -9,6 +10,7 @@ import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunEvaluator.Purpose;
 import dsim.sim.ActorFailedException;
 import dsim.sim.LimitReachedException;
 import dsim.sim.Limits;
@@ -39,7 +41,7 @@ public final class ScenarioRun {
     private final RunEvaluator evaluator;
     private final ImmutableList<TraceSink> listeners;
 
-    private ScenarioRun(Scenario written, boolean hasReport, TraceSink... listeners) {
+    private ScenarioRun(Scenario written, Purpose purpose, TraceSink... listeners) {
         this.scenario = written.withDrawnFaults().withDrawnRequests();
         this.firstRandomFault = written.faults().entries().size();
         NodeTable table = NodeTable.of(scenario);
@@ -54,7 +56,7 @@ public final class ScenarioRun {
         hosts.forEach(plan::host);
         scenario.groups().forEach(group -> join(table, hosts, group, group.program()));
         scenario.workload().forEach(action -> schedule(plan, action));
-        this.evaluator = new RunEvaluator(scenario, hasReport, false);
+        this.evaluator = new RunEvaluator(scenario, purpose);
         evaluator.sinks().forEach(plan::sink);
         evaluator.roles().forEach(plan::role);
         evaluator.roleChanges().forEach(plan::sink);
@@ -68,7 +70,7 @@ public final class ScenarioRun {
      * @param listeners receive all events; one may stop the run by throwing a {@link RunStoppedException}
      */
     public static RunResult of(Scenario scenario, TraceSink... listeners) {
-        return new ScenarioRun(scenario, true, listeners).execute();
+        return new ScenarioRun(scenario, Purpose.REPORT, listeners).execute();
     }
 
     /** @deprecated use {@link Scenario#parse} to make the scenario */
@@ -79,7 +81,25 @@ public final class ScenarioRun {
 
     /** Runs a scenario for its checks and metrics alone: the result lacks what only a report of this run would show. */
     public static RunResult evaluate(Scenario scenario, TraceSink... listeners) {
-        return new ScenarioRun(scenario, false, listeners).execute();
+        return new ScenarioRun(scenario, Purpose.NUMBERS, listeners).execute();
+    }
+
+    /**
+     * Runs a scenario for one metric, without computing the others and the digest.
+     *
+     * @throws IllegalArgumentException if the scenario has no such metric
+     * @throws IllegalStateException if the run ends early: an actor throws, a limit is reached, or a listener stops it
+     */
+    public static Measured measure(Scenario scenario, String metric, TraceSink... listeners) {
+        RunResult result =
+                new ScenarioRun(scenario, new Purpose(false, false, Optional.of(metric)), listeners).execute();
+        if (result.verdicts().size() > scenario.claims().size()) {
+            throw new IllegalStateException(
+                    Iterables.getLast(result.verdicts()).explanation(),
+                    result.thrown().orElse(null));
+        }
+        return Optional.ofNullable(result.metrics().get(metric))
+                .orElseThrow(() -> new IllegalArgumentException("the scenario has no metric '" + metric + "'"));
     }
 
     private <M, T> void join(

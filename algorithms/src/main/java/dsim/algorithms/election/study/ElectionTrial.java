@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 public record ElectionTrial(Situation situation, int n, String starter, ElectionCost theory, String scenario) {
 
     private static final String STOP_AND_NETWORK =
-            "stop: {when: quiescent, max-events: 1000000000}\nnetwork: {latency: 10ms}\n";
+            "stop: {when: quiescent, max-events: 1000000000}\nnetwork: {latency: 10ms, order: any}\n";
 
     /** The columns of the summary that a trial counts for. */
     public enum Role {

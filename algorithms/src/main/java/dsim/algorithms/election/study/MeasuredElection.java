@@ -1,5 +1,7 @@
 package dsim.algorithms.election.study;
 
+import com.google.common.collect.ImmutableList;
+
 /**
  * A leader election whose message counts are known in closed form. It takes part in {@code measure elections} if its {@link
  * dsim.algorithm.AlgorithmProvider} implements this interface.
@@ -7,4 +9,9 @@ package dsim.algorithms.election.study;
 public interface MeasuredElection {
 
     ClosedForms closedForms();
+
+    /** The situations in which it is compared with other algorithms. Without any, it has a table of its own. */
+    default ImmutableList<Comparison> comparisons() {
+        return ImmutableList.of();
+    }
 }

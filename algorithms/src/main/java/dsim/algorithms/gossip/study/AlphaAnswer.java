@@ -3,75 +3,124 @@ package dsim.algorithms.gossip.study;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.math.Stats;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Table;
+import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The answer of {@code measure alpha} in words: the exponent of the usual fit, and whether the degrees follow a power law. */
+/** The answer of {@code measure alpha}: the exponent to quote for each rule, whether it is a power law, and the claim of a lab. */
 final class AlphaAnswer {
 
     private AlphaAnswer() {}
 
     static Answer of(AlphaReport report) {
-        ImmutableList.Builder<String> sentences = ImmutableList.builder();
-        AttachmentTheory rule = report.rules().stream()
-                .filter(each -> each.rule().isTopHalf())
+        ImmutableList<String> found = report.rules().stream()
+                .map(rule -> powerLaw(report.of(rule)))
+                .flatMap(Optional::stream)
+                .collect(ImmutableList.toImmutableList());
+        Table table = Table.of(
+                        "",
+                        "α to quote: the discrete fit, with its 95 % interval",
+                        Lists.transform(report.rules(), report::largest))
+                .words("", "rule", fit -> fit.theory().title())
+                .numbers("", "N", DegreeFit::n)
+                .numbers(
+                        "",
+                        "α",
+                        fit -> Optional.of(fit)
+                                .filter(any -> fit.isLargeEnough() && !isEven(fit))
+                                .map(AlphaAnswer::estimate))
+                .words("", "power law", AlphaAnswer::finding)
+                .build();
+        return new Answer(
+                ImmutableList.<String>builder()
+                        .addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found)
+                        .addAll(inTheoryOnly(report))
+                        .addAll(AlphaClaim.verdict(report))
+                        .build(),
+                ImmutableList.of(table));
+    }
+
+    /** The largest overlay of a rule that passes the test, in a sentence. */
+    private static Optional<String> powerLaw(List<DegreeFit> ofRule) {
+        return Lists.reverse(ofRule).stream()
+                .filter(DegreeFit::isPowerLaw)
                 .findFirst()
-                .orElse(report.rules().get(0));
-        List<DegreeFit> fits = report.of(rule);
-        DegreeFit largest = fits.get(fits.size() - 1);
-        if (rule.rule().isTopHalf()) {
-            sentences.add("A published lab program makes four claims for the rule " + rule.title() + ".");
-            Stream.of(AlphaClaim.values()).forEach(claim -> sentences.add(claim.verdict(fits)));
-            sentences.add(
-                    largest.isHalfGraph()
-                            ? "The power law is not reproduced: the degrees are spread evenly."
-                            : verdict(largest) + ".");
-        } else {
-            String exponents = exponents(fits);
-            sentences.add("With the rule " + rule.title() + ", the usual fit gives "
-                    + (exponents.isEmpty() ? "no α" : "α = " + exponents) + ". " + verdict(largest) + ".");
-        }
-        return new Answer(sentences.add(toQuote(report)).build(), ImmutableList.of(table(report)));
+                .map(fit -> "The rule " + fit.theory().title() + " gives a power law at N\u00a0=\u00a0"
+                        + Numbers.grouped(fit.n()) + ", with α\u00a0=\u00a0" + estimate(fit)
+                        + (fit.theory().exponent().isPresent()
+                                ? "; theory has " + theory(fit) + " for large degrees."
+                                : "."));
     }
 
-    private static Table table(AlphaReport report) {
-        Table.Columns<AttachmentTheory> table =
-                Table.of("", "", report.rules()).words("", "α by the usual fit", AttachmentTheory::title);
-        for (int n : report.sizes()) {
-            table.numbers(
-                    "",
-                    "N=" + Numbers.grouped(n),
-                    rule -> report.of(rule).stream()
-                            .filter(fit -> fit.n() == n
-                                    && fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
-                            .findFirst()
-                            .map(fit -> mean(fit.usualAlphas(Scale.CONTINUOUS)))
-                            .orElse("no fit"));
-        }
-        return table.build();
+    private static boolean isInTheoryOnly(DegreeFit fit) {
+        return fit.theory().exponent().isPresent()
+                && fit.study()
+                        .filter(study -> study.finding() == Finding.REJECTED)
+                        .isPresent();
     }
 
-    /** Which estimate to quote, with the largest overlay that has an exponent in theory as the example. */
-    private static String toQuote(AlphaReport report) {
-        String advice = "Quote the discrete fit: the usual fit treats degrees as continuous, which overestimates α.";
-        return report.fits().stream()
-                .filter(fit -> fit.theory().exponent().isPresent() && fit.isLargeEnough())
-                .max(Comparator.comparingInt(DegreeFit::n))
-                .map(fit -> advice + " For " + fit.theory().title() + " at N\u00a0=\u00a0" + Numbers.grouped(fit.n())
-                        + ", the discrete fit gives "
-                        + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " and theory "
-                        + Numbers.fixed(fit.theory().exponent().orElseThrow(), 2) + ".")
-                .orElse("Quote α only for a power law, and then the discrete fit: the usual fit treats degrees as"
-                        + " continuous, which overestimates α.");
+    /** Why the test rejects rules for which theory has a power law, and how close they are to their exact distribution. */
+    private static List<String> inTheoryOnly(AlphaReport report) {
+        return report.rules().stream()
+                .map(report::largest)
+                .filter(AlphaAnswer::isInTheoryOnly)
+                .map(fit -> "For " + fit.theory().title() + ", theory has α\u00a0=\u00a0" + theory(fit)
+                        + " for large degrees only; the measured shares are within "
+                        + Numbers.significant(
+                                fit.distanceFrom(fit.theory().law().orElseThrow()), 2) + " of its exact distribution.")
+                .toList();
+    }
+
+    private static String noPowerLaw(AlphaReport report) {
+        if (report.fits().stream()
+                .flatMap(fit -> fit.study().stream())
+                .anyMatch(study -> study.finding() == Finding.UNTESTED)) {
+            return "A test for a power law needs --bootstrap.";
+        }
+        boolean isTooSmall = report.sizes().last() < AlphaStudy.PROTOCOL_MAX
+                && report.rules().stream().anyMatch(rule -> rule.exponent().isPresent());
+        return "No overlay passes the test for a power law"
+                + (isTooSmall ? "; these are too small to show one: try --sizes 10000." : ".");
+    }
+
+    private static String estimate(DegreeFit fit) {
+        PowerLawStudy study = fit.study().orElseThrow();
+        return Numbers.fixed(study.fit().alpha(), 2)
+                + study.interval()
+                        .map(interval -> " (" + Numbers.fixed(interval.low(), 2) + " to "
+                                + Numbers.fixed(interval.high(), 2) + ")")
+                        .orElse("");
+    }
+
+    private static String theory(DegreeFit fit) {
+        return Numbers.significant(fit.theory().exponent().orElseThrow(), 3);
+    }
+
+    private static boolean isEven(DegreeFit fit) {
+        return fit.theory().rule().isTopHalf() && fit.isHalfGraph();
+    }
+
+    private static String finding(DegreeFit fit) {
+        if (fit.study().isEmpty()) {
+            return "no: equal degrees";
+        } else if (isEven(fit)) {
+            return "no: evenly spread degrees";
+        }
+        return switch (fit.study().get().finding()) {
+            case POWER_LAW -> "yes";
+            case REJECTED -> isInTheoryOnly(fit) ? "rejected, see below" : "no: rejected";
+            case UNDECIDED -> "another law fits as well";
+            case NOT_ENOUGH_DATA -> "sample too small";
+            case UNTESTED -> "not tested";
+        };
     }
 
     /** Where the published "3, then between 2 and 3" can come from; empty if that rule was not measured. */
@@ -106,20 +155,5 @@ final class AlphaAnswer {
 
     private static String mean(Stats alphas) {
         return Numbers.grouped(alphas.mean(), 2);
-    }
-
-    private static String verdict(DegreeFit fit) {
-        if (fit.study().isEmpty()) {
-            return "All peers have the same degree";
-        }
-        Finding finding = fit.study().get().finding();
-        return "With " + Numbers.grouped(fit.n()) + " peers, "
-                + switch (finding) {
-                    case POWER_LAW -> "the degrees pass the test for a power law";
-                    case REJECTED -> "the test rejects a power law";
-                    case UNDECIDED -> "another law explains the degrees at least as well as a power law";
-                    case NOT_ENOUGH_DATA -> "the tail is too small to test for a power law";
-                    case UNTESTED -> "a test for a power law needs --bootstrap";
-                };
     }
 }

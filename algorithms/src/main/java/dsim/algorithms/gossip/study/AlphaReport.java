@@ -56,7 +56,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 .collect(toImmutableList());
     }
 
-    private DegreeFit largest(AttachmentTheory rule) {
+    DegreeFit largest(AttachmentTheory rule) {
         ImmutableList<DegreeFit> own = of(rule);
         return own.get(own.size() - 1);
     }
@@ -266,10 +266,11 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
 
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(AlphaCharts.usualFits(this), AlphaAnswer.of(this), usualExponents());
+        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.againstSize(this)).add(quality(), verdicts());
+        sections.add(AlphaCharts.usualFits(this), usualExponents());
         AlphaAnswer.originOfTheClaim(fits)
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));
-        sections.add(verdicts()).addAll(AlphaCharts.againstSize(this)).add(quality());
+
         rules().forEach(rule -> AlphaCharts.degrees(largest(rule)).ifPresent(sections::add));
         sections.add(tallies(), DeprecatedFields.of(fits));
         sections.add(new Paragraphs(
@@ -282,6 +283,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                         "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment"
                                 + " gives a power law for large degrees only, so large samples reject it from a small"
                                 + " x_min up.",
+                        "Quote the discrete fit. The usual fit treats degrees as continuous, which overestimates α; it is shown for comparison with programs that use it.",
                         "An exponent between 2 and 3 proves nothing: a fit to all degrees gives one for uniform"
                                 + " attachment, too.",
                         "Method: A. Clauset, C. R. Shalizi, M. E. J. Newman, SIAM Review 51(4), 2009."

@@ -65,6 +65,17 @@ record DegreeFit(
                 .toArray());
     }
 
+    /** The mean exponent of the single overlays, with degrees treated as continuous. */
+    Optional<Double> usualAlpha() {
+        return Optional.of(usualAlphas(Scale.CONTINUOUS))
+                .filter(alphas -> alphas.count() > 0)
+                .map(Stats::mean);
+    }
+
+    boolean isPowerLaw() {
+        return study.filter(found -> found.finding() == Finding.POWER_LAW).isPresent();
+    }
+
     boolean isHalfGraph() {
         return Arrays.equals(halfGraph(), degrees.toArray());
     }

@@ -10,7 +10,6 @@ import dsim.document.Numbers;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -38,8 +37,7 @@ record OverlayGrowth(Attachment rule, int n) {
                         params + "most-links=" + rule.mostLinks());
         listLimit.ifPresent(limit -> values.add("nodes.seed.params.list-limit=" + limit));
         ImmutableIntArray.Builder degrees = ImmutableIntArray.builder(n);
-        Objects.requireNonNull(trials.simulate(SCENARIO, values.build().toArray(String[]::new))
-                        .get("overlay.degrees"))
+        trials.measure("overlay.degrees", SCENARIO, values.build().toArray(String[]::new))
                 .parts()
                 .forEach((degree, peers) -> {
                     for (int i = 0; i < peers; i++) {
@@ -52,6 +50,17 @@ record OverlayGrowth(Attachment rule, int n) {
     /** Applies the rule alone: each newcomer knows all others and their degrees. */
     ImmutableIntArray byRule(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "overlay").with(n));
+        return isQuadratic(rule.attach()) ? byRanking(rng) : new RandomGrowth(rule, n, rng).degrees();
+    }
+
+    /** Whether the number of links, and so the time of the rule alone, grows with the square of the number of peers. */
+    static boolean isQuadratic(Attachment.Rule rule) {
+        return rule == Attachment.Rule.TOP_HALF
+                || rule == Attachment.Rule.TOP_HALF_EXCLUSIVE
+                || rule == Attachment.Rule.EVERYBODY;
+    }
+
+    private ImmutableIntArray byRanking(Rng rng) {
         KnownPeers known = new KnownPeers();
         known.put(Address.of("peer0", 1), 0);
         for (int newcomer = 1; newcomer < n; newcomer++) {

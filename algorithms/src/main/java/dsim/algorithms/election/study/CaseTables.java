@@ -1,0 +1,115 @@
+package dsim.algorithms.election.study;
+
+import dsim.algorithms.election.study.ClosedForms.ClosedForm;
+import dsim.algorithms.election.study.MeasuredCase.Size;
+import dsim.document.Axis;
+import dsim.document.Chart;
+import dsim.document.Column;
+import dsim.document.Series;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.reports.stats.Growth;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** The tables and charts of algorithms in one situation. */
+final class CaseTables {
+
+    private record Line(MeasuredCase of, Size size) {
+
+        Value theory(ClosedForm form, int decimals) {
+            return Value.of(form.messages().applyAsDouble(size.n()), decimals);
+        }
+
+        /** Half the width of the mean's interval, or why there is none. */
+        Object uncertainty() {
+            return size.interval()
+                    .<Object>map(interval -> Value.of(interval.halfWidth(), 1))
+                    .orElse(size.isSample() || size.mean().isEmpty() ? "unknown" : "exact");
+        }
+    }
+
+    private CaseTables() {}
+
+    static Table messages(String key, String title, List<MeasuredCase> cases) {
+        return Table.of(
+                        key,
+                        title,
+                        cases.stream()
+                                .flatMap(each -> each.sizes().stream().map(size -> new Line(each, size)))
+                                .toList())
+                .leading(2)
+                .words("algorithm", "algorithm", line -> line.of.algorithm())
+                .numbers("n", "n", line -> line.size.n())
+                .numbers(
+                        "live",
+                        "live",
+                        line -> line.of.comparison().map(comparison -> line.size.n() - comparison.dead()))
+                .numbers("best", "best", line -> Value.of(line.size.best(), 0))
+                .numbers("bestTheory", "theory", line -> line.theory(line.of.best(), 0))
+                .numbers(
+                        "mean",
+                        "mean",
+                        line -> line.size.mean().isPresent()
+                                ? Value.of(line.size.mean().getAsDouble(), 1)
+                                : Value.NONE)
+                .numbers(
+                        "meanHalfWidth",
+                        "",
+                        line -> line.size.interval().map(interval -> Value.of(interval.halfWidth(), 1)))
+                .numbers("", "± 95 %", Line::uncertainty)
+                .numbers("meanTheory", "theory", line -> line.theory(line.of.mean(), 1))
+                .numbers("worst", "worst", line -> Value.of(line.size.worst(), 0))
+                .numbers("worstTheory", "theory", line -> line.theory(line.of.worst(), 0))
+                .build();
+    }
+
+    static Table closedForms(String key, String title, List<MeasuredCase> cases) {
+        boolean hasGrowth = cases.stream().anyMatch(each -> growth(each).isPresent());
+        return Table.of(key, title, cases)
+                .words("algorithm", "algorithm", MeasuredCase::algorithm)
+                .words("best", "best", each -> each.best().formula())
+                .words("mean", "mean", each -> each.mean().formula())
+                .words("worst", "worst", each -> each.worst().formula())
+                .numbers("growth", hasGrowth ? "growth" : "", CaseTables::growth)
+                .with(Column.below("variable", "depends on"), MeasuredCase::variable)
+                .build();
+    }
+
+    private static Optional<Value> growth(MeasuredCase measured) {
+        List<Size> large = measured.sizes().stream()
+                .filter(size -> size.n() >= ElectionReport.FITTED_FROM)
+                .toList();
+        return large.size() < 3
+                ? Optional.empty()
+                : Optional.of(Value.of(Growth.exponent(numbers(large, Size::n), numbers(large, Size::worst)), 2));
+    }
+
+    static Chart chart(
+            String key,
+            String title,
+            List<MeasuredCase> cases,
+            Function<MeasuredCase, ClosedForm> form,
+            Function<Size, OptionalDouble> measured) {
+        Chart.Builder chart = Chart.titled(key, title, Axis.log("nodes n"), Axis.log("messages"));
+        for (MeasuredCase each : cases) {
+            double[] n = numbers(each.sizes(), Size::n);
+            chart.with(Series.line(
+                    each.algorithm() + ": " + form.apply(each).formula(),
+                    n,
+                    numbers(each.sizes(), size -> form.apply(each).messages().applyAsDouble(size.n()))));
+            chart.with(Series.points(
+                    each.algorithm() + ", measured",
+                    n,
+                    numbers(each.sizes(), size -> measured.apply(size).orElse(Double.NaN))));
+        }
+        return chart.caption("Lines are the closed forms, marks are measured.").build();
+    }
+
+    private static double[] numbers(List<Size> sizes, ToDoubleFunction<Size> number) {
+        return sizes.stream().mapToDouble(number).toArray();
+    }
+}

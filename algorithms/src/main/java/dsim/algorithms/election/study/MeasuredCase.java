@@ -1,0 +1,118 @@
+package dsim.algorithms.election.study;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithms.election.study.ClosedForms.ClosedForm;
+import dsim.algorithms.election.study.ElectionReport.Row;
+import dsim.algorithms.election.study.ElectionTrial.Role;
+import dsim.reports.stats.Interval;
+import dsim.reports.stats.Summary;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The elections of an algorithm in one situation, and its closed forms there.
+ *
+ * @param comparison empty for the situation of its own choice
+ * @param variable what the number of messages depends on besides n
+ * @param sizes by rising number of nodes
+ */
+record MeasuredCase(
+        String algorithm,
+        Optional<Comparison> comparison,
+        String variable,
+        ClosedForm best,
+        ClosedForm mean,
+        ClosedForm worst,
+        ImmutableList<Size> sizes) {
+
+    private static final double LEVEL = 0.95;
+
+    /** With fewer nodes there are so few different counts that Student's t covers too rarely. */
+    private static final int ESTIMATED_FROM = 6;
+
+    /**
+     * The elections with n nodes, which differ in the starter or the order on the ring only.
+     *
+     * @param isConstant whether all such elections cost the same by the closed forms
+     */
+    record Size(int n, ImmutableList<Row> rows, boolean isConstant) {
+
+        double best() {
+            return rows.stream().mapToDouble(Row::total).min().orElseThrow();
+        }
+
+        double worst() {
+            return rows.stream().mapToDouble(Row::total).max().orElseThrow();
+        }
+
+        /** Empty if it is known for some starters only. */
+        OptionalDouble mean() {
+            return summary().map(all -> OptionalDouble.of(all.mean())).orElse(OptionalDouble.empty());
+        }
+
+        private Optional<Summary> summary() {
+            double[] totals = rows.stream()
+                    .filter(row -> row.role() == Role.SAMPLE
+                            || row.role() != Role.EXTREME && (row.areAllStarters() || isConstant))
+                    .mapToDouble(Row::total)
+                    .toArray();
+            return totals.length == 0 ? Optional.empty() : Optional.of(Summary.of(totals));
+        }
+
+        boolean isSample() {
+            return rows.stream().anyMatch(row -> row.role() == Role.SAMPLE);
+        }
+
+        Optional<Interval> interval() {
+            return summary()
+                    .filter(all -> isSample() && n >= ESTIMATED_FROM && all.min() < all.max())
+                    .map(all -> all.tInterval(LEVEL));
+        }
+    }
+
+    /** An algorithm in the situation of its {@link ClosedForms}, from all its elections. */
+    static MeasuredCase own(List<Row> rows) {
+        ClosedForms forms = rows.get(0).algorithm();
+        return new MeasuredCase(
+                forms.algorithm(),
+                Optional.empty(),
+                forms.variable(),
+                forms.best(),
+                forms.mean(),
+                forms.worst(),
+                sizes(rows, row -> row.role() != Role.NONE, false));
+    }
+
+    /** An algorithm in a situation in which it is compared, from all its elections. */
+    static MeasuredCase of(Comparison comparison, List<Row> rows) {
+        return new MeasuredCase(
+                rows.get(0).algorithm().algorithm(),
+                Optional.of(comparison),
+                comparison.variable(),
+                comparison.best(),
+                comparison.mean(),
+                comparison.worst(),
+                sizes(
+                        rows,
+                        row -> comparison.trials().contains(row.trial().situation()),
+                        comparison.best().equals(comparison.worst())));
+    }
+
+    private static ImmutableList<Size> sizes(List<Row> rows, Predicate<Row> isOfCase, boolean isConstant) {
+        return rows.stream()
+                .filter(isOfCase)
+                .collect(Collectors.groupingBy(row -> row.trial().n(), TreeMap::new, ImmutableList.toImmutableList()))
+                .entrySet()
+                .stream()
+                .map(size -> new Size(size.getKey(), size.getValue(), isConstant))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    boolean isMeasuredAt(int n) {
+        return sizes.stream().anyMatch(size -> size.n() == n);
+    }
+}

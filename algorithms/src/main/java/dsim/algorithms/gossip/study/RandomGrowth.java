@@ -1,0 +1,84 @@
+package dsim.algorithms.gossip.study;
+
+import com.google.common.primitives.ImmutableIntArray;
+import com.google.common.primitives.Ints;
+import dsim.algorithms.gossip.protocol.Attachment;
+import dsim.random.Rng;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Grows an overlay by a rule that draws peers at random, in O(n log n). Each newcomer gets the peers that {@link Attachment#choose}
+ * would select with the same random numbers, but the weights stay in a tree from one newcomer to the next.
+ */
+final class RandomGrowth {
+
+    private final Attachment rule;
+    private final Rng rng;
+    private final int[] degrees;
+    private final WeightTree weights;
+
+    RandomGrowth(Attachment rule, int n, Rng rng) {
+        this.rule = rule;
+        this.rng = rng;
+        this.degrees = new int[n];
+        this.weights = new WeightTree(n);
+    }
+
+    /** Lets all peers join. */
+    ImmutableIntArray degrees() {
+        for (int newcomer = 0; newcomer < degrees.length; newcomer++) {
+            int count = rule.wanted(newcomer);
+            int[] chosen = rule.attach() == Attachment.Rule.PREFERENTIAL
+                    ? byWeight(count, newcomer)
+                    : evenly((int) Math.min(count, weights.total()));
+            for (int peer : chosen) {
+                link(peer, 1);
+            }
+            link(newcomer, chosen.length);
+        }
+        return ImmutableIntArray.copyOf(degrees);
+    }
+
+    private void link(int peer, int links) {
+        degrees[peer] += links;
+        if (rule.attach() == Attachment.Rule.PREFERENTIAL) {
+            weights.set(peer, Math.max(0, degrees[peer] + rule.attractiveness()));
+        } else {
+            weights.set(peer, rule.hasRoom(degrees[peer]) ? 1 : 0);
+        }
+    }
+
+    private int[] byWeight(int count, int known) {
+        int[] chosen = new int[count];
+        for (int i = 0; i < count; i++) {
+            chosen[i] = weights.total() > 0
+                    ? weights.find(rng.nextDouble() * weights.total())
+                    : anyBut(Arrays.copyOf(chosen, i), known);
+            weights.set(chosen[i], 0);
+        }
+        return chosen;
+    }
+
+    /** No weight is left only among the first few peers. */
+    private int anyBut(int[] taken, int known) {
+        int[] free = IntStream.range(0, known)
+                .filter(peer -> !Ints.contains(taken, peer))
+                .toArray();
+        return free[rng.below(free.length)];
+    }
+
+    /** The first steps of a Fisher-Yates shuffle of the peers that have room, each of which has the weight 1. */
+    private int[] evenly(int count) {
+        int[] chosen = new int[count];
+        Map<Integer, Integer> swapped = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            int other = i + rng.below((int) weights.total() - i);
+            chosen[i] = weights.find(swapped.getOrDefault(other, other));
+            swapped.put(other, swapped.getOrDefault(i, i));
+        }
+        return chosen;
+    }
+}
