@@ -54,31 +54,31 @@ class BullyNarrationTest {
     void describesAnElection() {
         assertEquals(
                 List.of(
-                        "process 4 is the coordinator",
-                        "process 4 crashes",
-                        "process 1 notices that coordinator 4 does not answer",
-                        "process 1 starts an election",
-                        "1 sends ELECTION to 2",
-                        "1 sends ELECTION to 3",
-                        "1 sends ELECTION to 4",
-                        "2 answers OK to 1",
-                        "process 2 starts an election",
-                        "2 sends ELECTION to 3",
-                        "2 sends ELECTION to 4",
-                        "3 answers OK to 1",
-                        "process 3 starts an election",
-                        "3 sends ELECTION to 4",
-                        "3 answers OK to 2",
-                        "process 3 is the new coordinator",
-                        "3 sends COORDINATOR to 1",
-                        "3 sends COORDINATOR to 2",
-                        "3 sends COORDINATOR to 4",
-                        "process 4 is back",
-                        "process 4 starts an election",
-                        "process 4 is the new coordinator",
-                        "4 sends COORDINATOR to 1",
-                        "4 sends COORDINATOR to 2",
-                        "4 sends COORDINATOR to 3"),
+                        "p4 is the coordinator",
+                        "p4 crashes",
+                        "p1 notices that coordinator p4 does not answer",
+                        "p1 starts an election",
+                        "p1 sends ELECTION to p2",
+                        "p1 sends ELECTION to p3",
+                        "p1 sends ELECTION to p4",
+                        "p2 answers OK to p1",
+                        "p2 starts an election",
+                        "p2 sends ELECTION to p3",
+                        "p2 sends ELECTION to p4",
+                        "p3 answers OK to p1",
+                        "p3 starts an election",
+                        "p3 sends ELECTION to p4",
+                        "p3 answers OK to p2",
+                        "p3 is the new coordinator",
+                        "p3 sends COORDINATOR to p1",
+                        "p3 sends COORDINATOR to p2",
+                        "p3 sends COORDINATOR to p4",
+                        "p4 is back",
+                        "p4 starts an election",
+                        "p4 is the new coordinator",
+                        "p4 sends COORDINATOR to p1",
+                        "p4 sends COORDINATOR to p2",
+                        "p4 sends COORDINATOR to p3"),
                 told(electorate(4), Refusal.SILENT));
     }
 
@@ -93,9 +93,7 @@ class BullyNarrationTest {
 
         List<String> sentences = told(longest, Refusal.TOLD);
 
-        assertTrue(
-                sentences.contains("process 366/9999997 notices that coordinator 366/9999999 does not answer"),
-                sentences::toString);
+        assertTrue(sentences.contains("p1 notices that coordinator p3 does not answer"), sentences::toString);
         sentences.forEach(sentence -> assertTrue(sentence.length() <= 100, sentence));
     }
 }

@@ -36,16 +36,16 @@ class ChangRobertsNarrationTest {
 
         assertEquals(
                 List.of(
-                        "process 1 starts an election",
-                        "1 sends ELECTION 1 to 3",
-                        "process 3 starts an election",
-                        "3 sends ELECTION 3 to 2",
-                        "2 sends ELECTION 3 to 1",
-                        "1 sends ELECTION 3 to 3",
-                        "process 3 is the new coordinator",
-                        "3 sends COORDINATOR 3 to 2",
-                        "2 sends COORDINATOR 3 to 1",
-                        "1 sends COORDINATOR 3 to 3"),
+                        "p1 starts an election",
+                        "p1 sends ELECTION 1 to p2",
+                        "p2 starts an election",
+                        "p2 sends ELECTION 3 to p3",
+                        "p3 sends ELECTION 3 to p1",
+                        "p1 sends ELECTION 3 to p2",
+                        "p2 is the new coordinator",
+                        "p2 sends COORDINATOR 3 to p3",
+                        "p3 sends COORDINATOR 3 to p1",
+                        "p1 sends COORDINATOR 3 to p2"),
                 sentences);
     }
 }

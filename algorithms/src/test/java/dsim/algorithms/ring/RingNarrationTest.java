@@ -52,20 +52,20 @@ class RingNarrationTest {
     void describesBothLaps() {
         assertEquals(
                 List.of(
-                        "process 5 is the coordinator",
-                        "process 5 crashes",
-                        "process 2 notices that coordinator 5 does not answer",
-                        "process 2 starts an election",
-                        "2 sends ELECTION [2] to 3",
-                        "3 sends ELECTION [2 3] to 4",
-                        "4 sends ELECTION [2 3 4] to 5",
-                        "4 sends ELECTION [2 3 4] to 1",
-                        "1 sends ELECTION [2 3 4 1] to 2",
-                        "2 sends COORDINATOR [2 3 4 1] to 3",
-                        "3 sends COORDINATOR [2 3 4 1] to 4",
-                        "process 4 is the new coordinator",
-                        "4 sends COORDINATOR [2 3 4 1] to 1",
-                        "1 sends COORDINATOR [2 3 4 1] to 2"),
+                        "p5 is the coordinator",
+                        "p5 crashes",
+                        "p2 notices that coordinator p5 does not answer",
+                        "p2 starts an election",
+                        "p2 sends ELECTION [2] to p3",
+                        "p3 sends ELECTION [2 3] to p4",
+                        "p4 sends ELECTION [2 3 4] to p5",
+                        "p4 sends ELECTION [2 3 4] to p1",
+                        "p1 sends ELECTION [2 3 4 1] to p2",
+                        "p2 sends COORDINATOR [2 3 4 1] to p3",
+                        "p3 sends COORDINATOR [2 3 4 1] to p4",
+                        "p4 is the new coordinator",
+                        "p4 sends COORDINATOR [2 3 4 1] to p1",
+                        "p1 sends COORDINATOR [2 3 4 1] to p2"),
                 told(electorate(5)));
     }
 
@@ -80,7 +80,7 @@ class RingNarrationTest {
         List<String> sentences = told(longest);
 
         assertTrue(
-                sentences.contains("366/9999901 sends COORDINATOR [366/9999902 ... 366/9999901: 39] to 366/9999902"),
+                sentences.contains("p1 sends COORDINATOR [366/9999902 ... 366/9999901: 39] to p2"),
                 sentences::toString);
         sentences.forEach(sentence -> assertTrue(sentence.length() <= 100, sentence));
     }

@@ -196,10 +196,22 @@ public final class RunReport {
             return new RunAnswer(result, world != World.SIMULATED).only(ofCommand);
         }
         Answer answer = new RunAnswer(result, world != World.SIMULATED)
-                .with(Answer.in(Iterables.concat(result.sections(), sections)));
+                .with(Answer.in(Iterables.concat(result.sections(), sections)))
+                .showing(changes());
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
+    }
+
+    /** The question speaks of the scenario as it is written, so the short form says what differs. */
+    private Facts changes() {
+        String changes = overrides.stream()
+                .filter(fact -> !fact.key().equals("seed"))
+                .map(fact ->
+                        fact.label() + "=" + (fact.value() instanceof Value.Text given ? given.text() : fact.value()))
+                .collect(Collectors.joining(", "));
+        return Facts.of(
+                "", "", new Fact("", changes.isEmpty() || scenario.question().isEmpty() ? "" : "changed", changes));
     }
 
     private static boolean isShown(Section section) {
@@ -331,8 +343,8 @@ public final class RunReport {
             Moment moment =
                     at(moments, line.armedAtNanos().orElse(line.entry().at().toNanos()));
             moment.faults.add(fault(line));
-            moment.faultsInWords.add(words.of(line)
-                    + (line.nodes().isEmpty() || line.affected() == 0 ? " (" + line.effect() + ")" : ""));
+            moment.faultsInWords.add(
+                    words.of(line) + (line.nodes().isEmpty() && line.affected() > 0 ? " (" + line.effect() + ")" : ""));
         }
         Map<String, String> now = new LinkedHashMap<>();
         for (RoleChange change : result.roles()) {

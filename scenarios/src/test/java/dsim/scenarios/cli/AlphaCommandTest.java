@@ -101,15 +101,13 @@ class AlphaCommandTest {
                 .out()
                 .replace('\u00a0', ' ');
 
-        assertTrue(report.startsWith("""
-            Exponent of the gossip overlay
-
+        assertTrue(report.contains("""
             α by the usual fit, Python's powerlaw.Fit(degrees): mean (standard deviation) of single overlays
               rule                N = 4  N = 100
               claim for top-half    4.8   2 to 3
               top-half             8.40     9.08
             """), report);
-        assertTrue(report.contains("α = 4.8 at four peers is not reproduced: it is 8.40.\n"), report);
+        assertTrue(report.contains("for top-half at N = 4 and 100; the usual fit gives 8.40 and 9.08.\n"), report);
     }
 
     @Test

@@ -66,14 +66,69 @@ class AnswerTest {
                 .toList();
     }
 
-    /** The times are those of the table Timeline in the whole report. */
+    /** The README's run has no leader from 5.0 to 8.6 s, from 13.6 to 15.1 s and from 19.1 to 20.6 s. */
     @Test
-    void saysWhoLeadsInEveryForm() {
-        String answer = "The leader is p7 from 0.0\u00a0s, then p6 from 8.6\u00a0s, then p7 from 25.0\u00a0s.";
-
+    void countsTheGapsInEveryForm() {
         for (String form : List.of("--brief", "--details", "--json")) {
-            Shell.in(directory).run("run", "bully-leader-crash", form).assertSays(ExitCode.OK, answer);
+            Shell.Said said = Shell.in(directory).run("run", "bully-leader-crash", "--seed", "7", form);
+
+            said.assertSays(ExitCode.OK, "no node leads for 6.566 s (3 gaps).", "3 of them are false alarms");
+            assertFalse(said.out().contains("\u00a0"), said.out());
         }
+    }
+
+    @Test
+    void beginsWithTheQuestionAndNamesWhatWasChanged() {
+        String text = brief("run berkeley-master-dies --set nodes.p.count=8", 80);
+
+        assertEquals(
+                "The master of seven clocks crashes. Who keeps them together?",
+                text.lines().toList().get(1));
+        assertTrue(text.contains("changed   nodes.p.count=8"), text);
+    }
+
+    @Test
+    void saysTheSentenceOfACheckOnlyIfItHolds() throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+    stop: {at: 1s}
+    network: {latency: 10ms}
+    nodes: {p: {run: chang-roberts, count: 4}}
+    expect:
+      - {at: end, metric: messages.sent, max: 11, says: "Only {value} messages."}
+      - {eventually: leader-agreed, says: "Agreed after {value}."}
+      - {finally: leader-agreed, says: "Seen: {value}."}
+      - {eventually: leader-agreed, after: calm, within: 1s}
+    """);
+
+        String holds = brief("run s.yaml", 100);
+        String fails = brief("run s.yaml --set nodes.p.count=5", 100);
+
+        assertTrue(holds.contains("Only 11 messages.\n  Agreed after 70 ms.\n  Seen: p4 (4) leads"), holds);
+        assertTrue(!fails.contains("Only") && fails.contains("Agreed after 90 ms."), fails);
+    }
+
+    @Test
+    void givesNoVerdictWithoutChecks() throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {p: {run: bully, count: 2}}}");
+
+        assertFalse(brief("run s.yaml", 80).contains("PASS"));
+        Shell.in(directory).run("run", "s.yaml", "--json").assertSays(ExitCode.OK, "\"verdict\": \"pass\"");
+    }
+
+    /** Detection takes 2.5 s at least, so no election ends 1 s after the crash. */
+    @Test
+    void saysWhichRunsAMeanLacks() throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+    stop: {at: 9s}
+    nodes: {p: {run: bully, count: 3, params: {initial-leader: highest}}}
+    faults: [{at: 3s, crash: leader}]
+    measure: [election.duration]
+    """);
+
+        Shell.in(directory)
+                .run("sweep", "s.yaml", "--vary", "stop.at=9s,4s", "--seeds", "1..3", "--brief")
+                .assertSays(
+                        ExitCode.OK, "election.duration has no value in 3 of 3 runs at stop.at=4s.", "it is biased");
     }
 
     /** What each scenario gives as expected, in the words of its answer. */
@@ -82,11 +137,16 @@ class AnswerTest {
         chord-original-loses-ring    | At the end, emma has no live successor: it has lost the ring.
         chord-corrected-keeps-ring   | At the end, the members form one ring.
         chord-partition              | At the end, there are 2 separate rings.
-        bitcoin-peers-fail           | after 3 failed attempts.
+        bitcoin-peers-fail           | 3 attempts fail (disconnected, encrypted, too-short).
+            bully-announcements-cross    | At the end, p1 follows p2, which does not lead.
+            bully-coordinator-collapses  | 34 messages (15 ELECTION, 10 OK, 9 COORDINATOR)
+            berkeley-three-clocks        | second +1500 s -1200 s +300 s
+            gcd-greetings                | with answers from 2 of 5 members
+            uppercase-server-down        | Over TCP, tcp gives up after 20 ms: connection refused.
         bitcoin-tampered-unvalidated | all nodes have the same best block, and its chain is tampered.
         torrent-free-riders          | In group free, the file reaches 5 of 5 nodes
-        arbitrage-skewed-clocks      | fast 0
-        uppercase-two-clients        | worst case 2040 ms after the start
+        arbitrage-skewed-clocks      | fast 0 632 0
+        uppercase-two-clients        | client2 has its answer after 2.04 s
         """)
     void answersTheQuestionOfAScenario(String scenario, String answer) {
         String text = brief("run " + scenario, 100).replaceAll("\\s+", " ");
@@ -153,24 +213,45 @@ class AnswerTest {
 
     /** No graph on four vertices gives 4.8; the half graph has no tail. */
     @Test
-    void judgesEachPartOfTheClaim() {
+    void setsTheClaimBesideTheNearestRule() {
         Shell.in(directory)
-                .run("measure", "alpha", "--rules", "top-half", "--sizes", "4", "--bootstrap", "0")
+                .run("measure", "alpha", "--rules", "top-half,top-half-exclusive", "--sizes", "4", "--brief")
                 .assertSays(
                         ExitCode.OK,
-                        "4.8 at four peers is not reproduced",
-                        "above twenty peers is not tested: add 21 to --sizes",
-                        "The power law is not reproduced");
+                        "no: evenly spread degrees",
+                        "A lab claims α = 4.8 for top-half at N = 4; the usual fit gives 8.40.",
+                        "Nearest is top-half-exclusive with the usual fit: 4.64.");
     }
 
-    /** By the closed forms, Bully needs n messages at best, and ring always 2n − 1. */
     @Test
-    void namesTheCheapestElection() {
+    void namesThePowerLawThatItFinds() {
         Shell.in(directory)
-                .run("measure", "elections", "--sizes", "4,8")
+                .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
                 .assertSays(
                         ExitCode.OK,
-                        "In the best case, Bully is cheapest at every size.",
-                        "In the worst case, ring is cheapest at every size.");
+                        "preferential, a = 0 gives a power law at N = 10,000, with α = 2.94 (2.76 to 3.01)");
+    }
+
+    @Test
+    void explainsEachRuleAndBothFits() {
+        for (String word :
+                List.of("top-half", "top-half-exclusive", "uniform", "preferential", "capped-random", "everybody")) {
+            Shell.in(directory).run("explain", word).assertSays(ExitCode.OK, "The rule ");
+        }
+        Shell.in(directory).run("explain", "discrete-fit").assertSays(ExitCode.OK, "estimate of α");
+        Shell.in(directory).run("explain", "usual-fit").assertSays(ExitCode.OK, "estimate of α");
+    }
+
+    /** With 16 nodes, a ring costs 2n − 1 = 31 messages if one starts, and (n − 1)(2n − 1) = 465 if all do. */
+    @Test
+    void comparesElectionsInTheSameSituation() {
+        Shell.in(directory)
+                .run("measure", "elections", "--sizes", "4,16", "--brief")
+                .assertSays(
+                        ExitCode.OK,
+                        "ring 2n − 1 7 31",
+                        "ring (n − 1)(2n − 1) 21 465",
+                        "If one node starts, the cheapest on average is ring,",
+                        "If all nodes start, the cheapest on average is Bully (n = 4), then Chang–Roberts (n = 16)");
     }
 }

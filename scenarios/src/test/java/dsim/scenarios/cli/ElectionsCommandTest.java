@@ -59,6 +59,7 @@ class ElectionsCommandTest {
                 case "ring: highest crashed, all others start" -> (n - 1) * (2 * n - 1);
                 case "Chang–Roberts: rising ids" -> 3 * n - 1;
                 case "Chang–Roberts: falling ids" -> n * (n + 1) / 2.0 + n;
+                case "Chang–Roberts: one node starts" -> 2 * n + d;
                 default -> election.get("theory").get("total").asDouble();
             };
             assertEquals(expected, election.get("measured").get("total").asDouble(), election.toString());
@@ -67,7 +68,7 @@ class ElectionsCommandTest {
             }
             looked++;
         }
-        assertEquals((1 + 2 + 9) * 2 + (2 + 3 + 10) + 2 * 3 + 2 * 3 + 2 * 3, looked);
+        assertEquals((1 + 2 + 9) * 2 + (2 + 3 + 10) * 2 + 2 * 3 + 2 * 3 + 2 * 3, looked);
     }
 
     @Test
@@ -77,9 +78,9 @@ class ElectionsCommandTest {
         assertEquals("""
             Messages of leader elections
 
-            Messages of one election, measured and by the closed forms (theory)
-              algorithm        n  best  theory   mean   ± 95 %   theory  worst  theory
-              Bully           10    10      10   40.7    exact     40.7     90      90
+            One node starts: messages, measured and by the closed forms (theory)
+              algorithm        n  live  best  theory   mean   ± 95 %   theory  worst  theory
+              Bully           10     9    10      10   40.7    exact     40.7     90      90
             """, report.substring(0, report.indexOf("  Bully          100")));
     }
 

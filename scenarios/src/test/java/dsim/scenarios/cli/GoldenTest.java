@@ -1,12 +1,15 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +34,16 @@ class GoldenTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void printsAPassedScenario(String scenario) {
-        Shell.Said said = Shell.in(directory).run("run", scenario);
+        Shell.Said said = Shell.in(directory).run("run", scenario, "--brief");
 
         assertEquals("", said.err());
         assertEquals(ExitCode.OK, said.exitCode(), said.out());
+        assertTrue(said.out().lines().count() < 24, "does not fit a screen:\n" + said.out());
+        assertFalse(Pattern.compile("Warnings|[{}\u00a0]").matcher(said.out()).find(), said.out());
+        assertEquals(
+                scenario.contains("-bug-"),
+                said.out().replaceAll("\\s+", " ").contains("'dsim hunt " + scenario + "' finds the bug"),
+                said.out());
     }
 
     @ParameterizedTest

@@ -72,8 +72,8 @@ class LiveBullyIT {
             Future<String> asked =
                     answers(gcd, "8004951e000000000000007d944b144a87d6120086948c093132372e302e302e31944d51c38694732e");
 
-            Shell.Said said = Shell.in(directory)
-                    .runUntil("process 20/1234567 is the new coordinator", member(gcd.getLocalPort(), "20,1234567"));
+            Shell.Said said =
+                    Shell.in(directory).runUntil("p1 is the new coordinator", member(gcd.getLocalPort(), "20,1234567"));
 
             assertTrue(asked.get().startsWith(JOIN) && asked.get().endsWith(JOIN_END), asked.get());
             assertEquals(ExitCode.OK, said.exitCode(), said.err());
@@ -93,7 +93,7 @@ class LiveBullyIT {
                     ExitCode.OK,
                     " 300/3000000 1 (ELECTION 1)",
                     "(leaderless 1, agreed 1, elections 1, restarted 0)",
-                    "At the end, the leader is 300/3000000, which is a member of another program.");
+                    "At the end, the leader is 300/3000000, a member of another program.");
         }
     }
 

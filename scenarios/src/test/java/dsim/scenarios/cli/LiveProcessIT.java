@@ -55,7 +55,7 @@ class LiveProcessIT {
         String rest = ended(process, signal);
 
         assertEquals(ExitCode.INTERRUPTED, process.waitFor());
-        assertTrue(rest.contains("LIVE few, seed 1: 3 nodes (p runs bully), "), rest);
+        assertTrue(rest.contains("LIVE few, seed 1: 3 nodes, "), rest);
         assertTrue(rest.contains("  next      dsim replay few.rec"), rest);
         Shell.Said replayed = Shell.in(directory).run("replay", "few.rec");
         assertEquals(ExitCode.OK, replayed.exitCode(), replayed.err());

@@ -35,7 +35,7 @@ class LiveRunCommandIT {
             assertEquals("", said.err());
             assertEquals(ExitCode.OK, said.exitCode(), said.out());
             assertTrue(said.out().startsWith("LIVE few, seed 1\n"), said.out());
-            assertTrue(said.out().contains("process 3 is the new coordinator"), said.out());
+            assertTrue(said.out().contains("p3 is the new coordinator"), said.out());
         }
     }
 
@@ -45,7 +45,7 @@ class LiveRunCommandIT {
 
         Shell.in(directory)
                 .run("live", "run", "one.yaml")
-                .assertSays(ExitCode.OK, "process 1 is the new coordinator", "ended time over");
+                .assertSays(ExitCode.OK, "p1 is the new coordinator", "ended time over");
     }
 
     @Test

@@ -40,15 +40,15 @@ class OfflineArbitrageTest {
         Shell.Said said = offline(timed);
 
         assertTrue(said.out().startsWith("""
-                   10.500 s  detector finds USD → EUR → GBP → USD, factor 1.022727272727 (+2.273 %)
-                      100.0000000000 USD × 0.90909090909090909 = 90.9090909091 EUR, as 1 / 1.1
-                      90.9090909091 EUR × 0.9 = 81.8181818182 GBP
-                      81.8181818182 GBP × 1.25 = 102.2727272727 USD
+                   10.500 s  detector finds USD → EUR → GBP → USD, factor 1.02273 (+2.27273 %)
+                      100 USD × 0.909091 = 90.9091 EUR, as 1 / 1.1
+                      90.9091 EUR × 0.9 = 81.8182 GBP
+                      81.8182 GBP × 1.25 = 102.273 USD
                    11.000 s  detector reports the end of USD → EUR → GBP → USD after 0.500 s: no longer profitable
-                   11.000 s  detector finds USD → GBP → EUR → USD, factor 1.018518518519 (+1.852 %)
-                      100.0000000000 USD × 0.83333333333333333 = 83.3333333333 GBP, as 1 / 1.2
-                      83.3333333333 GBP × 1.1111111111111111 = 92.5925925926 EUR, as 1 / 0.9
-                      92.5925925926 EUR × 1.1 = 101.8518518519 USD
+                   11.000 s  detector finds USD → GBP → EUR → USD, factor 1.01852 (+1.85185 %)
+                      100 USD × 0.833333 = 83.3333 GBP, as 1 / 1.2
+                      83.3333 GBP × 1.11111 = 92.5926 EUR, as 1 / 0.9
+                      92.5926 EUR × 1.1 = 101.852 USD
                    12.000 s  detector reports the end of USD → GBP → EUR → USD after 1.000 s: a quote expired
                 """), said.out());
         assertTrue(

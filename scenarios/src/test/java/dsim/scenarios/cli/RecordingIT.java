@@ -60,7 +60,7 @@ class RecordingIT {
         Shell.Said said = replay(recorded);
 
         assertEquals(ExitCode.OK, said.exitCode(), said.out() + said.err());
-        assertTrue(said.out().startsWith("LIVE REPLAY few, seed 7: 3 nodes (p runs bully), "), said.out());
+        assertTrue(said.out().startsWith("LIVE REPLAY few, seed 7: 3 nodes, "), said.out());
         assertTrue(said.out().contains("replay    identical: "), said.out());
         assertEquals("", said.err());
     }

@@ -141,7 +141,9 @@ class RunCommandTest {
     void reportsAFaultWithoutEffect() {
         Shell.Said said = shell.run("run", "vacuous.yaml");
 
-        assertTrue(said.out().contains("cut {from: p1, to: p2} for 0.001 s: cut nothing (NO EFFECT)"), said.out());
+        assertTrue(
+                said.out().contains("planned, but without effect: the network is cut from p1 to p2 for 1 ms"),
+                said.out());
         assertTrue(said.out().contains("VACUOUS   "), said.out());
     }
 
@@ -171,9 +173,9 @@ class RunCommandTest {
         Shell.Said said = shell.run(
                 "run", "bully-leader-crash", "--set", "nodes.p.count=3", "--set", "network.loss=0%", "--until", "6s");
 
-        assertTrue(said.out().startsWith("bully-leader-crash, seed 42: 3 nodes (p runs bully), 6.000 s"), said.out());
-        assertTrue(said.out().contains("crash leader: crashed p3"), said.out());
-        assertFalse(said.out().contains("restart last-crashed"), said.out());
+        assertTrue(said.out().startsWith("bully-leader-crash, seed 42: 3 nodes, 6.000 s"), said.out());
+        assertTrue(said.out().contains("p3 crashes"), said.out());
+        assertFalse(said.out().contains("p3 restarts"), said.out());
     }
 
     @Test
@@ -367,7 +369,7 @@ class RunCommandTest {
         assertFalse(page.contains("http:") && !page.contains("http://www.w3.org/2000/svg"), page);
         for (String part : List.of(
                 "all checks passed (",
-                "restart last-crashed, state lost",
+                "restart without saved state",
                 "leader-agreed",
                 "Roles and faults",
                 "Messages over time",

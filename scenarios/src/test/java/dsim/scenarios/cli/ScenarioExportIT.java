@@ -68,7 +68,7 @@ class ScenarioExportIT {
                 try (Running recorded = start(member + "20,1234567 --record group.rec")) {
                     recorded.prints("follows 300/3000000");
                     leader.kill();
-                    recorded.prints("20/1234567 is the new coordinator");
+                    recorded.prints("p1 is the new coordinator");
                 }
             }
         }

@@ -67,6 +67,10 @@ class RequestsTest {
                 Stream.of(ClientRequest.Outcome.values()).map(run::requests).toList());
         assertEquals(
                 done > 0 && refused + unanswered == 0, run.verdicts().get(0).holds());
-        assertEquals(refused + unanswered > 0, run.warnings().toString().contains("not all client requests"));
+        boolean isExplained = !run.ledger().lines().isEmpty()
+                && (done > 0 || run.scenario().workload().isEmpty());
+        assertEquals(
+                refused + unanswered > 0 && !isExplained,
+                run.warnings().toString().contains("not all client requests"));
     }
 }

@@ -91,8 +91,7 @@ class ScenarioRunTest {
         assertEquals(
                 ImmutableList.of(
                         "'eventually leader-agreed within 1s after restart' was not tested: there was no restart",
-                        "'election.duration' has no samples",
-                        "group g uses streams, where loss becomes delay"),
+                        "'election.duration' has no samples"),
                 result.warnings());
     }
 

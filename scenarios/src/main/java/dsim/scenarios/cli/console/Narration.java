@@ -70,7 +70,8 @@ public final class Narration implements TraceSink {
     public void on(TraceEvent event) {
         narrator.sentence(event).ifPresent(sentence -> {
             before.run();
-            output.print(event.timeNanos(), withRealAddresses(sentence), narrator.details(event));
+            output.print(
+                    event.timeNanos(), withRealAddresses(sentence).replace('\u00a0', ' '), narrator.details(event));
         });
     }
 
