@@ -1,7 +1,6 @@
 package dsim.algorithms.arbitrage;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
@@ -174,12 +173,11 @@ final class LiveDetector implements LiveObserver {
         return Table.of(
                         "",
                         "Opportunities",
-                        Multimaps.index(opportunities, each -> each.cycle.route())
-                                .asMap()
+                        Multimaps.asMap(Multimaps.index(opportunities, each -> each.cycle.route()))
                                 .entrySet())
                 .with(
                         Column.numbers("", "first found", "s"),
-                        route -> new Value.Time(Iterables.get(route.getValue(), 0).atNanos))
+                        route -> new Value.Time(route.getValue().get(0).atNanos))
                 .words("", "cycle", Map.Entry::getKey)
                 .numbers("", "times", route -> route.getValue().size())
                 .with(

@@ -2,7 +2,6 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.codec.Transport;
@@ -95,7 +94,7 @@ public final class ScenarioRun {
                 new ScenarioRun(scenario, new Purpose(false, false, Optional.of(metric)), listeners).execute();
         if (result.verdicts().size() > scenario.claims().size()) {
             throw new IllegalStateException(
-                    Iterables.getLast(result.verdicts()).explanation(),
+                    result.verdicts().reverse().get(0).explanation(),
                     result.thrown().orElse(null));
         }
         return Optional.ofNullable(result.metrics().get(metric))

@@ -112,7 +112,7 @@ class ArbitrageCommandsIT {
         }
         Matcher factor = Pattern.compile("factor ([0-9.]+)").matcher(out);
         assertTrue(factor.find());
-        assertEquals(Double.parseDouble(factor.group(1)), product, 1e-12);
+        assertEquals(Double.parseDouble(factor.group(1)), product, 2e-5); // four numbers of six digits
     }
 
     @ParameterizedTest

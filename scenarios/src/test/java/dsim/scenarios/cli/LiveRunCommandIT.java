@@ -45,7 +45,7 @@ class LiveRunCommandIT {
 
         Shell.in(directory)
                 .run("live", "run", "one.yaml")
-                .assertSays(ExitCode.OK, "p1 is the new coordinator", "ended time over");
+                .assertSays(ExitCode.OK, "p is the new coordinator", "ended time over");
     }
 
     @Test

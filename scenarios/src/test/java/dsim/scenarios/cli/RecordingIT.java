@@ -133,7 +133,7 @@ class RecordingIT {
     void stopsAtItsSizeLimitWithoutStoppingTheRun() throws IOException {
         String line = "live run few.yaml --record short.rec --record-limit 1536B --set expect=[]";
 
-        Shell.Said said = Shell.in(directory).runUntil("3 answers OK to 1", line.split(" ", -1));
+        Shell.Said said = Shell.in(directory).runUntil("p3 answers OK to p1", line.split(" ", -1));
 
         assertEquals(ExitCode.OK, said.exitCode(), said.out());
         assertTrue(said.out().contains("recording stopped: the file reached its limit of 1536 bytes"), said.out());

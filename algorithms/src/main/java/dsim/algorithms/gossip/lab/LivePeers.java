@@ -67,7 +67,8 @@ final class LivePeers implements LiveObserver {
         return joined.isEmpty()
                 ? ImmutableList.of()
                 : ImmutableList.of(Answer.of(
-                        messages, joined.size() == 1 ? neighboursOf(Iterables.getOnlyElement(joined)) : degrees()));
+                        messages,
+                        joined.size() == 1 ? neighboursOf(joined.iterator().next()) : degrees()));
     }
 
     private String neighboursOf(String peer) {
