@@ -155,6 +155,11 @@ public final class Network implements DeprecatedNetworkMethods {
         return hasFaults ? faults.slowed(from, to, latency) : latency;
     }
 
+    /** Whether a message would now neither be lost nor wait for a line. Internal: may change in any release. */
+    public boolean isClear(int from, int to) {
+        return !hasFaults && !needsSizes() && path(from, to).loss == 0;
+    }
+
     /** Whether a cut drops a message that was routed before and leaves now. Internal: may change in any release. */
     public boolean cuts(int from, int to, long nowNanos) {
         return hasFaults && faults.cuts(from, to, nowNanos);

@@ -174,8 +174,9 @@ public final class Simulation {
         }
         switch (EventSlots.kind(header)) {
             case DELIVER -> throw new AssertionError("unexpected DELIVER event");
+            case SEGMENT -> streams.onEvent(subject);
             case START, LAUNCH -> node.start();
-            case SEGMENT, TASK -> ((Runnable) subject).run();
+            case TASK -> ((Runnable) subject).run();
             case ACTION -> act(node, subject);
             case STORED -> storages.deliver(node, subject);
             case FAULT -> faults.begin((FaultInjector.ScheduledFault) subject);

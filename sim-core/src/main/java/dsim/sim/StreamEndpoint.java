@@ -1,6 +1,7 @@
 package dsim.sim;
 
 import dsim.actor.Address;
+import dsim.sim.tcp.FirstWindow;
 import dsim.sim.tcp.Flow;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,9 @@ final class StreamEndpoint {
     @Nullable
     StreamEndpoint other;
 
-    /** Carries what this side sends, from its first message on. */
+    final FirstWindow firstWindow = new FirstWindow();
+
+    /** Carries what this side sends, from the first message that needs it. */
     @Nullable
     Flow flow;
 

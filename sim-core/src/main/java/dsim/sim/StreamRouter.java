@@ -9,6 +9,7 @@ import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
 import dsim.network.Network;
 import dsim.network.TcpModel;
+import dsim.sim.tcp.FirstWindow;
 import dsim.sim.tcp.Flow;
 import dsim.sim.tcp.Retransmission;
 import dsim.sim.tcp.Write;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
  * Connections between actors: messages arrive in order and once, or the connection ends. A lost segment is retransmitted, so loss becomes
  * delay; a partition leads to a timeout. A node that is down refuses connections, and a crash resets them.
  *
- * <p>Messages travel in a {@link Flow}. Handshakes and resets are single packets that are repeated after a timeout, and so is
+ * <p>Messages travel in a {@link Flow}. Handshakes, resets and the messages of a {@link FirstWindow} are single packets that are repeated after a timeout, and so is
  * everything in {@link TcpModel#SIMPLE}. The sender gives up when nothing has got through for 15 s.
  */
 final class StreamRouter implements Router {
@@ -158,7 +159,8 @@ final class StreamRouter implements Router {
             }
             return;
         }
-        if (tcp == TcpModel.RENO && segment.type.isInOrder()) {
+        boolean isInWindow = tcp == TcpModel.RENO && segment.type.isInOrder();
+        if (isInWindow && needsFlow(segment)) {
             flowOf(from, segment.to).write(new InFlow(segment));
             return;
         }
@@ -167,21 +169,19 @@ final class StreamRouter implements Router {
             segment.firstSentAt = now;
         }
         if (segment.to < 0) {
-            schedule(now + 1, from.node.index, segment, () -> arrive(segment));
+            schedule(now + 1, from.node.index, segment, segment);
             return;
         }
-        network.route(
-                from.node.index,
-                segment.to,
-                now,
-                segment.id + segment.transmissions,
-                segment.bytes + HEADER_BYTES,
-                times);
+        long id = segment.id + segment.transmissions;
+        network.route(from.node.index, segment.to, now, id, segment.bytes + HEADER_BYTES, times);
+        if (isInWindow) {
+            from.firstWindow.add(times.first() + network.latencyNanos(segment.to, from.node.index, ~id));
+        }
         if (segment.transmissions++ > 0) {
             trace.retransmission();
         }
         if (times.copies() > 0) {
-            schedule(times.first(), segment.to, segment, () -> arrive(segment));
+            schedule(times.first(), segment.to, segment, segment);
         } else if (segment.type != Segment.Type.RST) {
             retransmitOrGiveUp(segment, now);
         }
@@ -190,7 +190,7 @@ final class StreamRouter implements Router {
     private void retransmitOrGiveUp(Segment segment, long now) {
         if (now - segment.firstSentAt < GIVE_UP_NANOS) {
             long timeout = Retransmission.timeoutNanos(tcp, segment.transmissions);
-            schedule(now + timeout, segment.to, segment, () -> transmit(segment));
+            schedule(now + timeout, segment.to, segment, (Runnable) () -> transmit(segment));
             return;
         }
         abandon(segment, DisconnectReason.TIMED_OUT);
@@ -200,15 +200,23 @@ final class StreamRouter implements Router {
         }
     }
 
-    private void schedule(long timeNanos, int node, Segment segment, Runnable task) {
-        scheduler.add(timeNanos, EventSlots.Kind.SEGMENT, node, segment.from.node.index, task, segment.id);
+    private void schedule(long timeNanos, int node, Segment segment, Object event) {
+        scheduler.add(timeNanos, EventSlots.Kind.SEGMENT, node, segment.from.node.index, event, segment.id);
     }
 
     // ---- flows
 
+    private boolean needsFlow(Segment segment) {
+        StreamEndpoint from = segment.from;
+        return from.flow != null
+                || segment.faults.isPresent()
+                || !from.firstWindow.admits(segment.bytes, scheduler.now())
+                || !network.isClear(from.node.index, segment.to);
+    }
+
     private Flow flowOf(StreamEndpoint from, int to) {
         if (from.flow == null) {
-            from.flow = new Flow(network, from.node.index, to, new Sender(from, to));
+            from.flow = from.firstWindow.handOverTo(new Flow(network, from.node.index, to, new Sender(from, to)));
         }
         return from.flow;
     }
@@ -280,6 +288,15 @@ final class StreamRouter implements Router {
     }
 
     // ---- receiving
+
+    /** Processes an event: a segment that arrives, or a task of a sender. */
+    void onEvent(Object event) {
+        if (event instanceof Segment segment) {
+            arrive(segment);
+        } else {
+            ((Runnable) event).run();
+        }
+    }
 
     private void arrive(Segment segment) {
         StreamEndpoint from = segment.from;

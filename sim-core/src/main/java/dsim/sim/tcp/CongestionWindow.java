@@ -7,7 +7,7 @@ package dsim.sim.tcp;
  */
 final class CongestionWindow {
 
-    private static final int FIRST = 10;
+    static final int FIRST = 10;
     private static final int LARGEST = Flow.SEND_BUFFER_BYTES / Segment.BYTES_MAX;
 
     private double size = FIRST;

@@ -6,6 +6,7 @@ import dsim.network.DeliveryTimes;
 import dsim.network.Network;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,16 @@ public final class Flow {
         this.to = to;
         this.connection = connection;
         this.receiver = new Reassembly(connection);
+    }
+
+    /** Counts a segment as in flight that was sent before this flow was created. */
+    void awaitAcknowledgement(long atNanos) {
+        if (atNanos > connection.now()) {
+            Segment earlier = new Segment(0, 0, 0, 0, Optional.empty());
+            earlier.acknowledgedAt = atNanos;
+            inFlight.add(earlier);
+            earlier.number = window.onTransmission(inFlight.size());
+        }
     }
 
     // ---- sending

@@ -38,19 +38,20 @@ final class Reassembly {
         while (!incomplete.isEmpty() && incomplete.element().isOnItsWay) {
             Segment next = incomplete.remove();
             inOrderAt = Math.max(inOrderAt, next.arrivesAt);
-            if (next.completeWrites() > completeWrites || connection.readsParts()) {
-                completeWrites = next.completeWrites();
+            if (next.completeWrites > completeWrites || connection.readsParts()) {
+                completeWrites = next.completeWrites;
                 connection.schedule(inOrderAt, next.id, () -> deliverUpTo(next));
             }
         }
     }
 
     private void deliverUpTo(Segment segment) {
-        while (!undelivered.isEmpty() && undelivered.element().number < segment.completeWrites()) {
+        while (!undelivered.isEmpty() && undelivered.element().number < segment.completeWrites) {
             undelivered.remove().onArrival();
         }
-        if (connection.readsParts() && segment.end > arrivedBytes && segment.end < segment.last.end()) {
-            segment.last.onPart((int) (segment.end - segment.last.start));
+        Write begun = undelivered.peek();
+        if (connection.readsParts() && begun != null && segment.end > Math.max(arrivedBytes, begun.start)) {
+            begun.onPart((int) (segment.end - begun.start));
         }
         arrivedBytes = Math.max(arrivedBytes, segment.end);
     }

@@ -18,8 +18,8 @@ final class Segment {
     /** The number of bytes in the flow up to the end of this segment. */
     final long end;
 
-    /** The last write of which it carries something. */
-    final Write last;
+    /** The number of writes in the flow that are complete with this segment. */
+    final long completeWrites;
 
     /** The faults of the message that it begins with. */
     final Optional<Consumer<Runnable>> faults;
@@ -36,20 +36,15 @@ final class Segment {
     /** Whether it has left, and will arrive. */
     boolean isOnItsWay;
 
-    Segment(long id, int bytes, long end, Write last, Optional<Consumer<Runnable>> faults) {
+    Segment(long id, int bytes, long end, long completeWrites, Optional<Consumer<Runnable>> faults) {
         this.id = id;
         this.bytes = bytes;
         this.end = end;
-        this.last = last;
+        this.completeWrites = completeWrites;
         this.faults = faults;
     }
 
     boolean isLost() {
         return arrivesAt == NEVER;
-    }
-
-    /** The number of writes in the flow that are complete with this segment. */
-    long completeWrites() {
-        return end == last.end() ? last.number + 1 : last.number;
     }
 }

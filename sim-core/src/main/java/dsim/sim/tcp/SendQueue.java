@@ -47,9 +47,10 @@ final class SendQueue {
             }
         } while (sent == last.end() && mayJoin(end));
         int bytes = (int) (sent - start);
+        long complete = writes - unsent.size();
         return start == first.start
-                ? new Segment(first.id, bytes, sent, last, first.faults)
-                : new Segment(Mix.finish(first.id + start - first.start), bytes, sent, last, Optional.empty());
+                ? new Segment(first.id, bytes, sent, complete, first.faults)
+                : new Segment(Mix.finish(first.id + start - first.start), bytes, sent, complete, Optional.empty());
     }
 
     private boolean mayJoin(long end) {
