@@ -7,6 +7,7 @@ import dsim.fault.FaultSchedule;
 import dsim.network.Bandwidth;
 import dsim.network.Link;
 import java.time.Duration;
+import java.util.function.BiFunction;
 
 /**
  * The part of a scenario that concerns one algorithm: checks take their bounds from it, and theory its conditions.
@@ -16,6 +17,7 @@ import java.time.Duration;
  * @param faults all faults of the scenario
  * @param links the kinds of links between nodes, the general one first
  * @param others the configurations of the groups that run other algorithms
+ * @param link gives the link from one node to another
  * @param <C> the configuration record
  */
 public record Deployment<C>(
@@ -23,7 +25,18 @@ public record Deployment<C>(
         ImmutableList<ClientAction> actions,
         FaultSchedule faults,
         ImmutableList<Link> links,
-        ImmutableList<Record> others) {
+        ImmutableList<Record> others,
+        BiFunction<Address, Address, Link> link) {
+
+    /** A deployment in which all nodes have the general link. */
+    public Deployment(
+            ImmutableList<NodeGroup<C>> groups,
+            ImmutableList<ClientAction> actions,
+            FaultSchedule faults,
+            ImmutableList<Link> links,
+            ImmutableList<Record> others) {
+        this(groups, actions, faults, links, others, (from, to) -> links.get(0));
+    }
 
     /**
      * A group of nodes with the same configuration.

@@ -18,6 +18,7 @@ import dsim.algorithms.torrent.metrics.Downloads;
 import dsim.algorithms.torrent.metrics.LowerBound;
 import dsim.algorithms.torrent.metrics.NoPieceLost;
 import dsim.algorithms.torrent.metrics.SwarmTheory;
+import dsim.algorithms.torrent.metrics.ThroughputTable;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
@@ -116,6 +117,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .assumes("the server does not crash: clients do not connect again")
                 .with(transfer -> measured(transfer, "clients", Distribution::ofServer))
+                .report("throughput", ThroughputTable::new)
                 .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))
                 .build();
     }

@@ -8,7 +8,6 @@ import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.LinkChange;
-import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.Tree;
@@ -40,17 +39,7 @@ record Links(NetworkPlan network) {
 
     /** The shortest and the longest latency from one node to another. */
     Range<Long> latencyNanos(Address from, Address to) {
-        Link link = network.base();
-        for (LinkRule rule : network.rules()) {
-            if (connects(rule, from, to) || (rule.bothWays() && connects(rule, to, from))) {
-                link = rule.change().of(link);
-            }
-        }
-        return range(link.latency()).orElseThrow();
-    }
-
-    private static boolean connects(LinkRule rule, Address sender, Address receiver) {
-        return rule.from().contains(sender) && rule.to().contains(receiver);
+        return range(network.link(from, to).latency()).orElseThrow();
     }
 
     /**

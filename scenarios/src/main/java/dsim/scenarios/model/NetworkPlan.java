@@ -1,6 +1,7 @@
 package dsim.scenarios.model;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
 import dsim.network.Link;
 import dsim.network.TcpModel;
 import dsim.sim.Encoding;
@@ -20,5 +21,20 @@ public record NetworkPlan(
     /** A network with the default TCP, and a latency for each message. */
     public NetworkPlan(Link base, ImmutableList<LinkRule> rules, Encoding bytes) {
         this(base, rules, bytes, TcpModel.RENO, false);
+    }
+
+    /** The link from one node to another, with all rules applied. */
+    public Link link(Address from, Address to) {
+        Link link = base;
+        for (LinkRule rule : rules) {
+            if (connects(rule, from, to) || (rule.bothWays() && connects(rule, to, from))) {
+                link = rule.change().of(link);
+            }
+        }
+        return link;
+    }
+
+    private static boolean connects(LinkRule rule, Address sender, Address receiver) {
+        return rule.from().contains(sender) && rule.to().contains(receiver);
     }
 }

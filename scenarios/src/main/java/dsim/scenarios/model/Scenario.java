@@ -131,7 +131,8 @@ public record Scenario(
                 groups.stream()
                         .filter(group -> !group.algorithm().equals(algorithm))
                         .map(group -> group.program().config())
-                        .collect(ImmutableList.toImmutableList()));
+                        .collect(ImmutableList.toImmutableList()),
+                network::link);
     }
 
     /** This scenario with another seed. */

@@ -1,0 +1,32 @@
+package dsim.sim.tcp;
+
+/**
+ * All the state of a sender that has not needed a {@link Flow} yet. Most connections carry a few small messages at a time. Where
+ * nothing is lost or queued, a flow would send each of them at once, with ten times the memory.
+ */
+public final class FirstWindow {
+
+    /** When the latest segments are acknowledged: a ring that begins with the oldest. */
+    private final long[] acknowledgedAt = new long[CongestionWindow.FIRST];
+
+    private int oldest;
+
+    /** Whether a message is a single segment, and the window has room for it. */
+    public boolean admits(int bytes, long nowNanos) {
+        return bytes <= Segment.BYTES_MAX && acknowledgedAt[oldest] <= nowNanos;
+    }
+
+    /** Adds a segment that was sent, with the time of its acknowledgement. */
+    public void add(long atNanos) {
+        acknowledgedAt[oldest] = atNanos;
+        oldest = (oldest + 1) % acknowledgedAt.length;
+    }
+
+    /** Lets a new flow count the segments that are in flight. */
+    public Flow handOverTo(Flow flow) {
+        for (int i = 0; i < acknowledgedAt.length; i++) {
+            flow.awaitAcknowledgement(acknowledgedAt[(oldest + i) % acknowledgedAt.length]);
+        }
+        return flow;
+    }
+}
