@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.random.Distributions;
 import dsim.random.Rng;
+import dsim.random.Seed;
 import dsim.random.StreamKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,25 @@ final class NetworkTest {
         assertUniform(outcomes.stream()
                 .mapToDouble(outcome -> outcome.first() - DeliveryOutcome.sentAt(outcome.index()))
                 .toArray());
+    }
+
+    @Test
+    void canDrawOneLatencyForEachPairOfNodes() {
+        int nodes = 300;
+        Network network = Network.builder(nodes, PLAIN).latencyPerPair(true).build(StreamKey.of(Seed.of(1), "pairs"));
+        DoubleStream.Builder latencies = DoubleStream.builder();
+
+        for (int a = 0; a < nodes; a++) {
+            for (int b = 0; b < a; b++) {
+                network.route(a, b, 0, 1, 0, answer);
+                long there = answer.first();
+                network.route(b, a, 0, 2, 0, answer);
+                assertEquals(there, answer.first());
+                latencies.add((double) there);
+            }
+        }
+
+        assertUniform(latencies.build().toArray());
     }
 
     @Test

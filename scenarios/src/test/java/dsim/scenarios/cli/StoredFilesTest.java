@@ -72,9 +72,23 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"three", "pair.rec", "bitcoin-tampered-block"})
+    @ValueSource(strings = {"three", "pair.rec", "bitcoin-tampered-block", "torrent-seed-leaves"})
     void ofTheFourthReleaseReplayAsIdentical(String name) {
         shell.run("replay", FOURTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void areAcceptedWithTheSimpleTcpOnlyIfTheirReleaseHadNoOther() {
+        shell.run("run", "torrent-seed-leaves", "--set", "network.tcp=simple", "--out", "simple");
+
+        shell.run("replay", FOURTH + "/torrent-seed-leaves", "simple", "--against", "torrent-seed-leaves")
+                .assertSays(ExitCode.FAILED, "1 of 2 records accepted", "another scenario: network.tcp");
+    }
+
+    @Test
+    void areKeptByTheSameRunWithTheSimpleTcp() {
+        shell.run("run", TASK, "--set", "network.tcp=simple", "--out", SECOND + "/three")
+                .assertSays(ExitCode.OK, "(unchanged)");
     }
 
     @Test

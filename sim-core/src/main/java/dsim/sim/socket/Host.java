@@ -43,6 +43,14 @@ public final class Host {
         BOTH
     }
 
+    /**
+     * A connection on which a process cannot send, since the buffers on both sides are full.
+     *
+     * @param peer the name of the node that has not read
+     * @param isMutual whether the peer cannot send on it either
+     */
+    public record Stall(String peer, boolean isMutual) {}
+
     private record Arrival(SocketEvent event, Optional<Packet> packet) {}
 
     final Hosts all;
@@ -205,6 +213,13 @@ public final class Host {
     /** Asks for the event {@link SocketEvent.Writable}. */
     public void awaitRoom(int socket) {
         Optional.ofNullable(connections.get(socket)).ifPresent(TcpEndpoint::awaitRoom);
+    }
+
+    /** The connections on which the process waits for that event in vain, until their peers read. */
+    public ImmutableList<Stall> stalls() {
+        return connections.values().stream()
+                .flatMap(endpoint -> endpoint.stall().stream())
+                .collect(ImmutableList.toImmutableList());
     }
 
     /** So many more bytes of a connection were read, which makes room for the peer. */

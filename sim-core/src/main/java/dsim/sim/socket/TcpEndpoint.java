@@ -241,6 +241,17 @@ final class TcpEndpoint {
         Objects.requireNonNull(flow).awaitRoom(() -> post(new SocketEvent.Writable(socket, room())));
     }
 
+    /** The peer, if this side cannot send because of what the peer has not read. */
+    Optional<Host.Stall> stall() {
+        return isStalled() && peer != null
+                ? Optional.of(new Host.Stall(peerNode.host(), peer.isStalled()))
+                : Optional.empty();
+    }
+
+    private boolean isStalled() {
+        return flow != null && flow.isStalled();
+    }
+
     void setBuffers(SocketBuffers sizes) {
         buffers = sizes;
         Optional.ofNullable(flow).ifPresent(open -> open.setSendBuffer(sizes.sendBytes()));

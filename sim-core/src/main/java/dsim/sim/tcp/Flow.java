@@ -362,6 +362,11 @@ public final class Flow {
         }
     }
 
+    /** Whether a writer waits for room that only a read of the receiver can make. */
+    public boolean isStalled() {
+        return onRoom != null && unsent.nextEnd() > receivable;
+    }
+
     /** Whether all that was written can arrive although the receiver reads nothing more. */
     public boolean fitsReceiveWindow() {
         return unsent.written() <= receivable;

@@ -12,6 +12,7 @@ import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
 import java.io.IOException;
@@ -87,10 +88,20 @@ public final class RecordPlace {
         return kept.equals(plan)
                 || (kept.name().equals(plan.name())
                         && kept.until().equals(plan.until())
-                        && new ScenarioReader(console.algorithms())
-                                .read(kept.name() + ".yaml", kept.definition())
-                                .definition()
-                                .equals(Optional.of(plan.definition())));
+                        && (resolvesTo(console, kept.definition(), plan)
+                                || resolvesTo(console, migrated(console, kept), plan)));
+    }
+
+    /** A definition that states what its release did without a key, such as {@code tcp: simple}. */
+    private static String migrated(Console console, RunPlan kept) {
+        return Origin.of(CodeFingerprint.of(console.algorithms())).definition(kept.definition());
+    }
+
+    private static boolean resolvesTo(Console console, String definition, RunPlan plan) {
+        return new ScenarioReader(console.algorithms())
+                .read(plan.name() + ".yaml", definition)
+                .definition()
+                .equals(Optional.of(plan.definition()));
     }
 
     /** The longest existing prefix of a path. */

@@ -162,6 +162,7 @@ final class NodeProgram implements Program {
                 throw new IllegalStateException("the shim of " + node.name() + " failed: " + text(words, 0));
             case "waiting" -> {
                 machine.emit(new ProgramObservation.Waiting(texts(words, 0)));
+                sockets.stalls(texts(words, 0)).forEach(warning -> run.warn(node, warning));
                 return false;
             }
             case "idle", "exit" -> {

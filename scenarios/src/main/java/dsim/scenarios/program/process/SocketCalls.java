@@ -142,6 +142,20 @@ final class SocketCalls {
         untracedHost.setBuffers(socket(words), Integer.parseInt(words.get(1)), Integer.parseInt(words.get(2)));
     }
 
+    /**
+     * A warning for each peer that keeps the process from sending at the end of the run.
+     *
+     * @param places where its threads wait
+     */
+    List<String> stalls(List<String> places) {
+        String where = places.isEmpty() ? "" : " at " + String.join(" and ", places);
+        return untracedHost.stalls().stream()
+                .map(stall -> "still waits" + where + " and cannot send to " + stall.peer()
+                        + ", which has not read: the buffers are full"
+                        + (stall.isMutual() ? " in both directions, a deadlock unless one side reads" : ""))
+                .toList();
+    }
+
     private static int socket(List<String> words) {
         return Integer.parseInt(words.get(0));
     }
