@@ -227,6 +227,22 @@ final class FlowTest {
         }
     }
 
+    /** On a link that could lose something, there is a flow from the first message on. */
+    @SeededTest(seeds = 50)
+    void behavesTheSameIfItIsCreatedLate(Seed seed) {
+        Rng random = new Rng(StreamKey.of(seed, "test"));
+        Transfers late = new Transfers(Link.wan().withLoss(Loss.none()));
+        Transfers early = new Transfers(Link.wan().withLoss(Loss.independent(1e-12)));
+        for (int millis = 0; millis < 2000; millis += 1 + random.below(200)) {
+            int count = 1 + random.below(8);
+            int size = random.below(1600);
+            late.send(millis, count, size);
+            early.send(millis, count, size);
+        }
+
+        assertEquals(early.run(1), late.run(1));
+    }
+
     /** Of 12 messages, the last two wait for the window. */
     @ParameterizedTest
     @CsvSource({"1, 1, 0.45", "3, 1, 0.25", "3, 3, 0.55", "12, 12, 0.65"})

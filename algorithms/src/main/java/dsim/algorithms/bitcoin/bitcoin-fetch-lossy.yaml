@@ -4,7 +4,7 @@ question: >
   A client fetches block 151 of a regtest chain, which contains five payments. The link has 256 kbit/s and loses 10 % of all packets.
   Does the client get the block, and how long does it take?
 expected: >
-  TCP retransmits lost segments after 200 ms, so loss becomes delay. The client needs a handshake, one message with 250 headers
+  TCP retransmits lost segments, so loss becomes delay. The client needs a handshake, one message with 250 headers
   (20 kB), the block, and the earlier blocks that contain the spent outputs: a few seconds in total.
 
 seed: 170

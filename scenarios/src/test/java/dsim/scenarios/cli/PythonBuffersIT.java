@@ -109,6 +109,18 @@ class PythonBuffersIT {
     }
 
     @Test
+    void areWokenByASignalThroughASocketPair() throws IOException {
+        lab.write("a.py", """
+            import signal
+            near, far = socket.socketpair(); near.setblocking(False); signal.set_wakeup_fd(near.fileno())
+            signal.signal(signal.SIGALRM, lambda *_: None); signal.alarm(1)
+            print('signal', far.recv(9)[0], 'then', near.send(bytes(999_000)))
+            """);
+
+        lab.run("nodes: {a: {python: a.py}}").assertSays(0, "a: signal 14 then 212992");
+    }
+
+    @Test
     void neverWaitInARecordOfAnEarlierRelease() {
         Shell.in(Path.of("src/test/resources/releases/0.3.0/files").toAbsolutePath())
                 .run("replay", "exchange", "--run-programs")

@@ -20,6 +20,7 @@ final class CongestionWindow {
     /** The first transmission after the last reduction. What happens to earlier ones has been answered by that reduction. */
     private long reducedAt;
 
+    /** The most segments that a transfer has had in flight since then. */
     private int mostInFlight;
 
     boolean isFull(int inFlight) {
@@ -27,9 +28,13 @@ final class CongestionWindow {
     }
 
     /** Returns the number of this transmission. */
-    long onTransmission(int inFlight) {
-        mostInFlight = Math.max(mostInFlight, inFlight);
+    long onTransmission() {
         return transmissions++;
+    }
+
+    /** The sender has had more to send than a single segment that could leave at once. */
+    void onTransfer(int inFlight) {
+        mostInFlight = Math.max(mostInFlight, inFlight);
     }
 
     /** The window grows only if the sender has a use for it. */

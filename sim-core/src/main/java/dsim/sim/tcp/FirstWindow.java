@@ -10,15 +10,17 @@ public final class FirstWindow {
     private final long[] acknowledgedAt = new long[CongestionWindow.FIRST];
 
     private int oldest;
+    private long latest;
 
     /** Whether a message is a single segment, and the window has room for it. */
     public boolean admits(int bytes, long nowNanos) {
         return bytes <= Segment.BYTES_MAX && acknowledgedAt[oldest] <= nowNanos;
     }
 
-    /** Adds a segment that was sent, with the time of its acknowledgement. */
+    /** Adds a segment that was sent, with the time of its acknowledgement. That counts only after those before it. */
     public void add(long atNanos) {
-        acknowledgedAt[oldest] = atNanos;
+        latest = Math.max(latest, atNanos);
+        acknowledgedAt[oldest] = latest;
         oldest = (oldest + 1) % acknowledgedAt.length;
     }
 

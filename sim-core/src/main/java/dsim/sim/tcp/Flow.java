@@ -102,7 +102,7 @@ public final class Flow {
             Segment earlier = new Segment(0, 0, 0, 0, Optional.empty());
             earlier.acknowledgedAt = atNanos;
             inFlight.add(earlier);
-            earlier.number = window.onTransmission(inFlight.size());
+            earlier.number = window.onTransmission();
         }
     }
 
@@ -129,6 +129,7 @@ public final class Flow {
     private void proceed() {
         while (queued.size() < QUEUED_MAX && maySend()) {
             transmit(nextSegment(), /* isBulk= */ true);
+            window.onTransfer(inFlight.size());
         }
         wakeUpAt(nextEventAt());
     }
@@ -157,7 +158,7 @@ public final class Flow {
 
     private void transmit(Segment segment, boolean isBulk) {
         inFlight.add(segment);
-        segment.number = window.onTransmission(inFlight.size());
+        segment.number = window.onTransmission();
         if (segment.transmissions == 0 && segment.faults.isPresent()) {
             segment.faults.get().accept(() -> route(segment, isBulk));
         } else {

@@ -81,7 +81,7 @@ def deliver(number: int) -> None:
     if handler != signal.SIG_IGN:
         _handled += 1
         if _wakeup_descriptor in endpoints.descriptors:
-            endpoints.lookup(_wakeup_descriptor).write(bytes([number]))
+            endpoints.lookup(_wakeup_descriptor).write(memoryview(bytes([number])), may_overfill=False)
         scheduler.main.interrupts.append(lambda: handler(int(number), _interrupted_frame()))
 
 

@@ -314,7 +314,8 @@ class Socket:
 
     def __fill_buffer(self, data: memoryview, flags: int, *, sends_all: bool) -> int:
         """A blocking call and `sendall` go on until the send buffer has taken everything. Others take what fits."""
-        endpoint, began, sent = self._dsim_endpoint, scheduler.now, 0
+        endpoint, began = self._dsim_endpoint, scheduler.now
+        sent: int = 0
         blocks = self.__timeout(flags) is None
         is_patient = blocks and self.__kernel_timeout(_socket.SO_SNDTIMEO) is None
 
