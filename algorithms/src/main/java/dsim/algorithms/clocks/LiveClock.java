@@ -84,6 +84,7 @@ final class LiveClock implements LiveObserver {
     private final Set<String> notes = new LinkedHashSet<>();
     private Optional<Estimated> best = Optional.empty();
     private Optional<Duration> correction = Optional.empty();
+    private Duration allCorrections = Duration.ZERO;
     private Optional<String> failure = Optional.empty();
     private boolean hasHeard;
 
@@ -108,6 +109,7 @@ final class LiveClock implements LiveObserver {
                     .or(() -> Optional.of(estimated));
         } else if (event.subject() instanceof Corrected corrected) {
             correction = Optional.of(corrected.by());
+            allCorrections = allCorrections.plus(corrected.by());
         } else if (event.subject() instanceof Suspicion suspicion) {
             notes.add(suspicion.program() + " " + suspicion.mistake());
         } else if (event.subject() instanceof MasterDisconnected lost) {
@@ -156,14 +158,19 @@ final class LiveClock implements LiveObserver {
             sections.add(new Paragraphs("notes", "notes", ImmutableList.copyOf(notes)));
         }
         ImmutableList<Section> all = sections.build();
-        return sections.add(Answer.of(correction.map(LiveClock::sentence).orElse(""))
-                        .showing(all.toArray(Section[]::new)))
+        return sections.add(Answer.of(correction.map(this::sentence).orElse("")).showing(all.toArray(Section[]::new)))
                 .build();
     }
 
-    private static String sentence(Duration correction) {
-        return "The last correction would set this clock " + (correction.isNegative() ? "back" : "forward") + " by "
-                + Numbers.fixed(correction.abs().toNanos() / NANOS, 6) + "\u00a0s; the machine's clock is unchanged.";
+    private String sentence(Duration last) {
+        return "The last correction would set this clock " + shift(last)
+                + (last.equals(allCorrections) ? "" : ", and all together " + shift(allCorrections))
+                + "; the machine's clock is unchanged.";
+    }
+
+    private static String shift(Duration by) {
+        return (by.isNegative() ? "back" : "forward") + " by "
+                + Numbers.fixed(by.abs().toNanos() / NANOS, 6) + "\u00a0s";
     }
 
     private static Value seconds(Duration duration) {

@@ -193,7 +193,9 @@ final class DiffCommand implements Callable<Integer> {
 
     private static String changedMetrics(Side a, Side b) {
         int count = metrics(a, b).rows().size();
-        return count == 0 ? "No metric differs." : "They differ in " + Numbers.counted(count, "metric") + ".";
+        return count == 0
+                ? "Every metric has the same value."
+                : "They differ in " + Numbers.counted(count, "metric") + ".";
     }
 
     private static String words(TraceEvent event) {

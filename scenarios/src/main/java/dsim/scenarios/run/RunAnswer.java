@@ -60,6 +60,9 @@ final class RunAnswer {
             evidence.add(metrics(), passedChecks());
             sentences.add(messages());
         }
+        if (count("tcp.retransmissions") > 0) {
+            sentences.add("TCP repeats " + Numbers.counted((long) count("tcp.retransmissions"), "segment") + ".");
+        }
         if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }

@@ -34,6 +34,7 @@ import dsim.random.Seed;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.Programs;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -249,9 +250,14 @@ public final class RunReport {
     }
 
     private String otherVacuity() {
-        return scenario.hasPrograms() || result.verdicts().stream().anyMatch(verdict -> verdict.evaluated() == 0)
-                ? "a check had nothing to judge (see the warnings), or no random fault had an" + " effect"
-                : "no random fault had an effect, so the run tested none; another seed draws others";
+        return result.verdicts().stream()
+                .filter(verdict -> verdict.evaluated() == 0)
+                .findFirst()
+                .map(verdict -> "'" + verdict.name() + "' had nothing to judge (see the warnings)")
+                .orElse(
+                        result.metrics().containsKey(Programs.UNMATCHED_RULES)
+                                ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
+                                : "no random fault had an effect, so the run tested none; another seed draws others");
     }
 
     /** Why a run of a scenario may be vacuous, as a clause. */
@@ -304,8 +310,7 @@ public final class RunReport {
                 "",
                 "nodes",
                 scenario.groups().stream()
-                        .map(group ->
-                                group.name() + " runs " + group.runs())
+                        .map(group -> group.name() + " runs " + group.runs())
                         .collect(Collectors.joining(", "))));
         return new Facts("", "", header.build());
     }

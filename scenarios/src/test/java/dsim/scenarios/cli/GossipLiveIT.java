@@ -58,7 +58,12 @@ class GossipLiveIT {
                 four.prints("peer1 has joined", "peer2 has joined", "peer3 has joined", "peer4 has joined");
                 // Peers that register at the same time may not learn of each other. A later one learns of all.
                 try (Running late = peers("")) {
-                    late.prints("has joined").stop().assertSays(ExitCode.OK, "peer has joined with 2 neighbours");
+                    late.prints("has joined")
+                            .stop()
+                            .assertSays(
+                                    ExitCode.OK,
+                                    "peer has joined with 2 neighbours",
+                                    "At the end, peer has 2 neighbours: 127.0.0.1:");
                 }
 
                 Shell.Said said = four.prints(" originates message 1 ").stop();

@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
@@ -130,8 +131,14 @@ class LiveBitcoinIT {
     @Test
     void followsAReferralToRegtestAndRecordsThatRun() throws Exception {
         serving(ImmutableMap.of("network", "regtest", "replaces-main", "true"), node -> {
-            live(node + " --height 151 --record visit.rec")
-                    .assertSays(ExitCode.OK, "in place of the main network", "block 151 of regtest");
+            Shell.Said said = live(node + " --height 151 --record visit.rec");
+
+            said.assertSays(
+                    ExitCode.OK,
+                    "in place of the main network",
+                    "block 151 of regtest",
+                    "meets the target by luck, as 1 in 2 does here");
+            assertFalse(said.out().contains("no block") || said.out().contains("no peer delivered"), said.out());
 
             Shell.in(directory).run("replay", "visit.rec").assertSays(ExitCode.OK, "identical");
             live(node + " --height 151 --network main").assertSays(ExitCode.UNREACHABLE, "(wrong-network)");

@@ -94,6 +94,8 @@ class LiveBullyIT {
                     " 300/3000000 1 (ELECTION 1)",
                     "(leaderless 1, agreed 1, elections 1, restarted 0)",
                     "At the end, the leader is 300/3000000, a member of another program.");
+            assertTrue(said.out().matches("(?s).*\\nTimeline\\n[^\\n]*\\n[ 0-9.]+ 300/3000000\\n.*"), said.out());
+            assertFalse(said.out().contains("PASS") || said.out().contains("ELECTION to 127.0.0.1"), said.out());
         }
     }
 

@@ -304,7 +304,7 @@ class LiveTorrentIT {
                 StandardCharsets.ISO_8859_1);
 
         fetch("target").assertSays(ExitCode.USAGE, "--tracker", "Not supported, and left out: web seeds, UDP trackers");
-        fetch("target", "--tracker", tracker).assertSays(ExitCode.OK);
+        fetch("target", "--tracker", tracker).assertSays(ExitCode.OK, "in the folder 'target' is complete");
         fetch("other", "--tracker", "http://" + tracker + "/a").assertSays(ExitCode.OK);
 
         assertFetched("target");

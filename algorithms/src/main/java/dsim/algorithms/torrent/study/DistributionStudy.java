@@ -116,7 +116,7 @@ public final class DistributionStudy {
         Point swarm = swarms.get(swarms.size() - 1);
         return Answer.of("For " + Numbers.counted(server.nodes(), "node") + ", a server needs "
                         + Numbers.significant(server.times().mean(), 3)
-                        + " times as long as it takes to upload the file once (F/u), and a swarm "
+                        + " times as long as one of them takes to upload the file (F/u), and a swarm "
                         + Numbers.significant(swarm.times().mean(), 3) + " times.")
                 .showing(table(servers, swarms));
     }
