@@ -114,6 +114,13 @@ public final class ScenarioDraft {
                         .toList());
     }
 
+    /** Removes the sentences of the checks. */
+    public ScenarioDraft withoutSentences() {
+        ImmutableList<Tree> checks = list("expect");
+        checks.forEach(check -> ((Tree.Mapping) check).remove("says"));
+        return withList("expect", checks);
+    }
+
     private static Tree whenCalm(Tree expectation) {
         if (expectation instanceof Tree.Mapping mapping
                 && mapping.value("eventually").isPresent()) {

@@ -124,8 +124,10 @@ public final class Shrinker {
     /** As {@link #explicit(ScenarioDraft, Seed, String)}, with the scenario of the seed, whose faults may be {@linkplain Aim aimed}. */
     public static Failing explicit(ScenarioDraft draft, Scenario scenario, String finder) {
         Seed seed = scenario.seed();
-        ScenarioDraft explicit =
-                draft.with("seed", seed.toString()).withDrawnFaults(scenario).withDrawnRequests(scenario);
+        ScenarioDraft explicit = draft.with("seed", seed.toString())
+                .withDrawnFaults(scenario)
+                .withDrawnRequests(scenario)
+                .withoutSentences();
         for (String key : ImmutableList.of("scenario", "question", "expected", "measure", "sweep")) {
             explicit = explicit.with(key, "");
         }

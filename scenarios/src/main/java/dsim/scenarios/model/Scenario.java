@@ -232,9 +232,13 @@ public record Scenario(
     }
 
     private static ExpectationSpec whenCalm(ExpectationSpec claim) {
-        return claim instanceof ExpectationSpec.Eventually eventually
-                ? new ExpectationSpec.Eventually(
-                        eventually.check(), eventually.within(), Trigger.CALM, eventually.says())
-                : claim;
+        if (claim instanceof ExpectationSpec.Eventually eventually
+                && !eventually.after().equals(Trigger.CALM)) {
+            String says = eventually.says().contains("{value}")
+                    ? ""
+                    : eventually.says(); // its time would count from elsewhere
+            return new ExpectationSpec.Eventually(eventually.check(), eventually.within(), Trigger.CALM, says);
+        }
+        return claim;
     }
 }

@@ -108,6 +108,17 @@ class AnswerTest {
     }
 
     @Test
+    void dropsASentenceWhoseTimeRandomFaultsWouldChange() {
+        String planned = brief("run bully-partition-heals", 100);
+        String random = Shell.in(directory)
+                .run("run", "bully-partition-heals", "--set", "chaos={kinds: [pause], faults: 1, to: 5s}")
+                .out();
+
+        assertTrue(planned.contains("after the partition ends"), planned);
+        assertTrue(random.contains("PASS") && !random.contains("after the partition ends"), random);
+    }
+
+    @Test
     void givesNoVerdictWithoutChecks() throws IOException {
         Files.writeString(directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {p: {run: bully, count: 2}}}");
 

@@ -5,4 +5,4 @@ network: {latency: 5ms..20ms, loss: 33%}
 nodes:
   n: {run: #name#, count: 5}
 expect:
-  - {eventually: all-informed, within: 10s}
+  - {eventually: all-informed, within: 10s, says: "All nodes have the news after {value}."}

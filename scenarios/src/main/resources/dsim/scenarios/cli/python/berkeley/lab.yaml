@@ -8,4 +8,4 @@ nodes:
     start: {at: 1s, every: 500ms}
     clock: {offset: -2s..2s, drift: -100ppm..100ppm}
 expect:
-  - {finally: {prints: synchronized, node: s}}
+  - {finally: {prints: synchronized, node: s}, says: "A slave is synchronized: {value}."}

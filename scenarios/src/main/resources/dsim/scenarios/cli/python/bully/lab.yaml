@@ -11,4 +11,4 @@ nodes:
 faults:
   - {at: 8s, crash: leader}
 expect:
-  - {finally: leader-agreed}
+  - {finally: leader-agreed, says: "At the end, all live members agree on the leader."}

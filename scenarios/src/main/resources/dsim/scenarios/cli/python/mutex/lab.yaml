@@ -8,5 +8,5 @@ nodes:
       - {line: Entering, acquire: section}
       - {line: Leaving, release: section}
 expect:
-  - {always: mutual-exclusion}
-  - {finally: {prints: Leaving, each: p, times: 4}}
+  - {always: mutual-exclusion, says: "At most one peer is in the critical section at a time."}
+  - {finally: {prints: Leaving, each: p, times: 4}, says: "Each peer leaves it four times."}

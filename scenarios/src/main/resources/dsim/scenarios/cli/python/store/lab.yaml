@@ -13,4 +13,4 @@ nodes:
       - {line: STORED, end: none}
       - {line: 'VALUE (\S+)', end: $1}
 expect:
-  - {linearizable: map}
+  - {linearizable: map, says: "Every answered read returns the latest write."}

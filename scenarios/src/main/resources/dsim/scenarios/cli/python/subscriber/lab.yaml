@@ -4,4 +4,4 @@ nodes:
   feed: {run: pricefeed, params: {layout: old}}
   subscriber: {python: subscriber.py localhost 50403}
 expect:
-  - {eventually: {prints: 'quote \w+/\w+'}, within: 2s}
+  - {eventually: {prints: 'quote \w+/\w+'}, within: 2s, says: "The subscriber prints its first quote after {value}."}
