@@ -26,7 +26,7 @@ public final class Announcements {
 
     @Hook(
             at = ENTRY,
-            of = {OBJECTS + "writeObject", OBJECTS + "writeUnshared"},
+            of = {OBJECTS + "writeObject", OBJECTS + "writeUnshared", OBJECTS + "writeUTF"},
             withThis = true)
     public static void beforeObject(ObjectOutputStream stream, @Nullable Object object) {
         String sink = sinkOf(stream).getClass().getName();

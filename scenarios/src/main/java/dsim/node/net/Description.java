@@ -44,10 +44,10 @@ final class Description {
                 || object instanceof Enum
                 || object instanceof Map
                 || object instanceof Collection
-                || object.getClass().isArray()) {
+                ) {
             return new Description("", show(object, 0));
         }
-        return new Description(object.getClass().getSimpleName(), show(object, 0));
+        return new Description(object.getClass().isArray() ? "Array" : object.getClass().getSimpleName(), show(object, 0));
     }
 
     /** A call of a remote method. */

@@ -25,6 +25,7 @@ import dsim.scenarios.grade.Submission;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.study.Journal;
 import dsim.scenarios.study.WorkerPool;
@@ -104,6 +105,15 @@ final class GradeCommand implements Callable<Integer> {
         this.console = console;
     }
 
+    /** A missing interpreter or JDK is not the fault of a student. */
+    private static void requireLanguages(Scenario scenario) {
+        try {
+            Programs.open(scenario).close();
+        } catch (NotStartedException e) {
+            // it is in the row of this student
+        }
+    }
+
     @Override
     public Integer call() throws IOException {
         files.check(console);
@@ -120,8 +130,8 @@ final class GradeCommand implements Callable<Integer> {
         List<Submission> students = reader.students(folders);
         Optional<Submission> solution = reference.map(reader::reference);
         Scenario scenario = students.get(0).draft().compile().orElseThrow();
-        Programs.open(scenario).close(); // a missing interpreter is not the fault of a student
-        ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
+        requireLanguages(scenario);
+ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
         JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);
         try (Journal journal = place.journal();
                 Interruption interruption = new Interruption(console)) {

@@ -119,14 +119,9 @@ final class Compilation {
                 "10000",
                 "--limit-modules",
                 String.join(",", Jdk.MODULES));
-        if (program.command().options().contains("--enable-preview")) {
-            Collections.addAll(
-                    options,
-                    "--enable-preview",
-                    "-source",
-                    String.valueOf(Runtime.version().feature()));
-        }
-        return options;
+        options.addAll(program.command().program().options());
+Collections.addAll(options, "-source", String.valueOf(Runtime.version().feature()));
+return options;
     }
 
     /** Shows the first errors of the files that the main one may use; later ones may only follow from leaving those out. */
@@ -148,8 +143,8 @@ final class Compilation {
                 .map(this::describe)
                 .collect(Collectors.joining("; "));
         String message = program.command().main() + " does not compile: " + shown;
-        return relevant.stream().anyMatch(error -> error.getCode().equals("compiler.err.doesnt.exist"))
-                ? new NotStartedException(message + ". Name jars and other directories of sources with -cp")
+        return relevant.stream().anyMatch(error -> error.getCode().matches("compiler.err.(doesnt.exist|package.not.visible)"))
+                ? new NotStartedException(message + ". The command line needs -cp for jars and other directories of sources, or --add-exports for internals of the JDK")
                 : NotStartedException.ofDefect(message);
     }
 

@@ -71,7 +71,7 @@ final class ProgramBuilder {
                         + hash(
                                 command.kind()
                                         + command.main()
-                                        + command.options().contains("--enable-preview"),
+                                        + command.program().options(),
                                 program.files()),
                 this::compile);
         List<String> index = Files.readAllLines(own.resolve(INDEX));

@@ -105,11 +105,11 @@ public record JavaCommand(
         return word.endsWith(".java") ? Kind.SOURCE : Kind.CLASS;
     }
 
-    /** Only what decides which code runs. */
+    /** Only what decides which code runs. Its options are those that the compiler needs too. */
     public JavaCommand program() {
         return new JavaCommand(
                 ImmutableMap.of(),
-                options.contains(PREVIEW) ? ImmutableList.of(PREVIEW) : ImmutableList.of(),
+                options.stream().filter(option -> option.equals(PREVIEW) || option.startsWith("--add-exports")).collect(ImmutableList.toImmutableList()),
                 classPath,
                 kind,
                 main,
