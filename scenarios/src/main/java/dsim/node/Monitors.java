@@ -96,7 +96,7 @@ public final class Monitors {
         return Scheduler.current;
     }
 
-    private static void awaitFree(Object monitor, Task task) {
+    static void awaitFree(Object monitor, Task task) {
         task.wanted = monitor;
         blocked++;
         Scheduler.await(() -> isFree(monitor, task), Scheduler.NEVER);

@@ -49,11 +49,6 @@ public final class Refusals {
         throw Reports.unsupported("a Pipe of java.nio");
     }
 
-    @Hook(at = ENTRY, of = "sun/nio/ch/AsynchronousChannelGroupImpl.<init>")
-    public static void asynchronousChannel() {
-        throw Reports.unsupported("an asynchronous socket channel");
-    }
-
     @Hook(at = ENTRY, of = "sun/nio/fs/AbstractWatchService.<init>")
     public static void watchService() {
         throw Reports.unsupported("a WatchService");

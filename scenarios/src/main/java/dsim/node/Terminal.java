@@ -1,5 +1,6 @@
 package dsim.node;
 
+import static dsim.node.Hook.Place.ENTRY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -30,6 +31,15 @@ public final class Terminal {
         byte[] line = Arrays.copyOf(text, text.length + 1);
         line[text.length] = '\n';
         TYPED.add(new ByteArrayInputStream(line));
+    }
+
+    /** Libraries ask for the console too, and do without it. */
+    @Hook(at = ENTRY, of = "java/lang/System.console")
+    public static void beforeConsole() {
+        StackTraceElement[] stack = new Throwable().getStackTrace();
+        if (stack.length > 1 && Reports.isOwn(stack[1])) {
+            Reports.warn("System.console() is null, as in an IDE: read System.in");
+        }
     }
 
     private static final class Keyboard extends InputStream {

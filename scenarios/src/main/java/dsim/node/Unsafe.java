@@ -21,7 +21,7 @@ public abstract class Unsafe {
 
     public abstract int getInt(Object object, long offset);
 
-    public abstract void putInt(Object object, long offset, int value);
+    public abstract void putInt(@Nullable Object object, long offset, int value);
 
     public abstract void putLong(Object object, long offset, long value);
 

@@ -40,14 +40,11 @@ final class Description {
         if (object instanceof String text) {
             return new Description("", text);
         }
-        if (object == null
-                || object instanceof Enum
-                || object instanceof Map
-                || object instanceof Collection
-                ) {
+        if (object == null || object instanceof Enum || object instanceof Map || object instanceof Collection) {
             return new Description("", show(object, 0));
         }
-        return new Description(object.getClass().isArray() ? "Array" : object.getClass().getSimpleName(), show(object, 0));
+        return new Description(
+                object.getClass().isArray() ? "Array" : object.getClass().getSimpleName(), show(object, 0));
     }
 
     /** A call of a remote method. */

@@ -53,7 +53,7 @@ public final class Polling {
         }
     }
 
-    private static int events(@Nullable Descriptor descriptor, int wanted) {
+    static int events(@Nullable Descriptor descriptor, int wanted) {
         if (descriptor == null || descriptor.isClosing) {
             return wanted;
         }
@@ -110,8 +110,17 @@ public final class Polling {
         return true;
     }
 
-    @Hook(at = CALL, of = "sun/nio/ch/FileDispatcherImpl.closeIntFD", in = SELECTOR)
-    public static void closeAlarm(int number) {
+    @Hook(at = BODY, of = "sun/nio/ch/IOUtil.drain1")
+    public static int readAlarm(int number) {
+        clearAlarm(number);
+        return 1;
+    }
+
+    @Hook(
+            at = CALL,
+            of = "sun/nio/ch/FileDispatcherImpl.closeIntFD",
+            in = {SELECTOR, "sun/nio/ch/EPollPort"})
+    public static void close(int number) {
         Descriptor.remove(number);
     }
 }

@@ -15,6 +15,8 @@ import dsim.node.disk.Disk;
 import dsim.node.disk.FileOutput;
 import dsim.node.net.Endpoint;
 import dsim.node.net.Names;
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,11 +100,15 @@ public final class Node {
         Clock.beginStep(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
     }
 
+    /** Whatever a security manager of the program allows. */
+    @SuppressWarnings("removal")
     private static Error reportThreads() {
         Terminal.SCREEN.endLine();
         Set<String> places = new LinkedHashSet<>();
         for (Thread thread : Scheduler.threads()) {
-            places.add(Reports.portable(Reports.place(thread.getStackTrace())));
+            StackTraceElement[] stack =
+                    AccessController.doPrivileged((PrivilegedAction<StackTraceElement[]>) thread::getStackTrace);
+            places.add(Reports.portable(Reports.place(stack)));
         }
         places.remove("");
         return Channel.sendLast("waiting", places.toArray());

@@ -24,8 +24,8 @@ import dsim.scenarios.grade.Mark;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
-import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.NotStartedException;
+import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.study.Journal;
 import dsim.scenarios.study.WorkerPool;
@@ -131,7 +131,7 @@ final class GradeCommand implements Callable<Integer> {
         Optional<Submission> solution = reference.map(reader::reference);
         Scenario scenario = students.get(0).draft().compile().orElseThrow();
         requireLanguages(scenario);
-ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
+        ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
         JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);
         try (Journal journal = place.journal();
                 Interruption interruption = new Interruption(console)) {

@@ -120,8 +120,8 @@ final class Compilation {
                 "--limit-modules",
                 String.join(",", Jdk.MODULES));
         options.addAll(program.command().program().options());
-Collections.addAll(options, "-source", String.valueOf(Runtime.version().feature()));
-return options;
+        Collections.addAll(options, "-source", String.valueOf(Runtime.version().feature()));
+        return options;
     }
 
     /** Shows the first errors of the files that the main one may use; later ones may only follow from leaving those out. */
@@ -143,8 +143,11 @@ return options;
                 .map(this::describe)
                 .collect(Collectors.joining("; "));
         String message = program.command().main() + " does not compile: " + shown;
-        return relevant.stream().anyMatch(error -> error.getCode().matches("compiler.err.(doesnt.exist|package.not.visible)"))
-                ? new NotStartedException(message + ". The command line needs -cp for jars and other directories of sources, or --add-exports for internals of the JDK")
+        return relevant.stream()
+                        .anyMatch(error -> error.getCode().matches("compiler.err.(doesnt.exist|package.not.visible)"))
+                ? new NotStartedException(
+                        message
+                                + ". The command line needs -cp for jars and other directories of sources, or --add-exports for internals of the JDK")
                 : NotStartedException.ofDefect(message);
     }
 

@@ -109,7 +109,9 @@ public record JavaCommand(
     public JavaCommand program() {
         return new JavaCommand(
                 ImmutableMap.of(),
-                options.stream().filter(option -> option.equals(PREVIEW) || option.startsWith("--add-exports")).collect(ImmutableList.toImmutableList()),
+                options.stream()
+                        .filter(option -> option.equals(PREVIEW) || option.startsWith("--add-exports"))
+                        .collect(ImmutableList.toImmutableList()),
                 classPath,
                 kind,
                 main,

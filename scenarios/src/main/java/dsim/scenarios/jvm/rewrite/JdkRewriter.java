@@ -1,6 +1,7 @@
 package dsim.scenarios.jvm.rewrite;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.node.PrivateField;
 import dsim.node.Refusals;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -64,18 +64,22 @@ public final class JdkRewriter {
         return directory.resolve(module + "-" + Refusals.REWRITTEN_JAR);
     }
 
-    /** A JDK may come without a module, such as {@code java.desktop}. Then nothing has to be rewritten there. */
+    /** A JDK may come without a module, and only Linux has epoll. What is not there needs no rule. */
     private List<String> missing(Collection<String> modules) {
-        Set<String> absent = ImmutableMap.of(
-                        "java/awt/", "java.desktop", "sun/rmi/", "java.rmi", "sun/management/", "java.management")
-                .entrySet()
-                .stream()
-                .filter(entry -> !modules.contains(entry.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        ImmutableMap<String, Boolean> optional = ImmutableMap.of(
+                "java.awt.",
+                modules.contains("java.desktop"),
+                "sun.rmi.",
+                modules.contains("java.rmi"),
+                "sun.management.",
+                modules.contains("java.management"),
+                "sun.nio.ch.EPoll",
+                System.getProperty("os.name").equals("Linux"));
+        Set<String> absent =
+                Maps.filterValues(optional, isPresent -> !isPresent).keySet();
         List<String> missing = new ArrayList<>();
         rules.unused().stream()
-                .filter(rule -> absent.stream().noneMatch(rule.targets().get(0).owner()::startsWith))
+                .filter(rule -> absent.stream().noneMatch(rule.toString()::contains))
                 .forEach(rule -> missing.add(rule.toString()));
         Stream.of(PrivateField.values())
                 .filter(field -> !field.exists())

@@ -28,10 +28,12 @@ public final class ProgramRewriter {
 
     private final Rules rules = RuntimeClasses.rules();
     private final ClassLoader classes;
+    private final InitializerGuards initializers;
 
     /** The loader serves to read the superclasses. */
     public ProgramRewriter(ClassLoader classes) throws IOException {
         this.classes = classes;
+        this.initializers = new InitializerGuards(classes);
     }
 
     /**
@@ -62,6 +64,7 @@ public final class ProgramRewriter {
             Map<LabelNode, Integer> loops = loops(method.instructions, isOwn);
             if (isOwn && !tooLarge.contains(method.name + method.desc)) {
                 markPlaces(type, method);
+                initializers.insert(type, method);
             }
             loops.forEach((head, work) -> charge(method.instructions, head, work));
             hooks.atCalls(method);

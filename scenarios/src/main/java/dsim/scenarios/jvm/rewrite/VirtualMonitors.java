@@ -1,12 +1,14 @@
 package dsim.scenarios.jvm.rewrite;
 
 import dsim.node.Monitors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -34,28 +36,30 @@ final class VirtualMonitors {
             }
         }
         if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0 && method.instructions.size() > 0) {
-            enclose(type, method);
+            method.access &= ~Opcodes.ACC_SYNCHRONIZED;
+            AbstractInsnNode monitor = Code.isStatic(method)
+                    ? new LdcInsnNode(Type.getObjectType(type.name))
+                    : new VarInsnNode(Opcodes.ALOAD, 0);
+            enclose(type, method, Code.of(monitor, enter()), () -> Code.of(exit()));
             return true;
         }
         return hasAny;
     }
 
-    /** Turns a synchronized method into one with a synchronized body. */
-    private static void enclose(ClassNode type, MethodNode method) {
+    /** Puts code before the body of a method, and other code wherever it ends, also by an exception. */
+    static void enclose(ClassNode type, MethodNode method, InsnList prologue, Supplier<InsnList> epilogue) {
         LabelNode start = new LabelNode();
         LabelNode handler = new LabelNode();
-        method.access &= ~Opcodes.ACC_SYNCHRONIZED;
-        Code.beforeReturns(method, () -> Code.of(exit()));
-        AbstractInsnNode monitor = Code.isStatic(method)
-                ? new LdcInsnNode(Type.getObjectType(type.name))
-                : new VarInsnNode(Opcodes.ALOAD, 0);
+        Code.beforeReturns(method, epilogue);
         int firstLine = Stream.of(method.instructions.toArray())
                 .filter(LineNumberNode.class::isInstance)
                 .mapToInt(at -> ((LineNumberNode) at).line)
                 .findFirst()
                 .orElse(0);
         LabelNode entry = new LabelNode();
-        method.instructions.insert(Code.of(entry, new LineNumberNode(firstLine, entry), monitor, enter(), start));
+        prologue.insert(Code.of(entry, new LineNumberNode(firstLine, entry)));
+        prologue.add(start);
+        method.instructions.insert(prologue);
         method.instructions.add(handler);
         if ((type.version & 0xffff) >= Opcodes.V1_6) {
             method.instructions.add(
@@ -63,7 +67,8 @@ final class VirtualMonitors {
         } else {
             type.version = Opcodes.V1_5; // the first with constants that name a class
         }
-        method.instructions.add(Code.of(exit(), new InsnNode(Opcodes.ATHROW)));
+        method.instructions.add(epilogue.get());
+        method.instructions.add(new InsnNode(Opcodes.ATHROW));
         method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
     }
 

@@ -66,5 +66,13 @@ public class Channels extends Probe {
         show("datagram", () -> List.of(next(selector), datagrams.receive(ByteBuffer.allocate(9)).equals(datagrams.getLocalAddress())));
         selector.close();
         show("closed", selector::select);
+
+        AsynchronousServerSocketChannel listener = AsynchronousServerSocketChannel.open().bind(ANY_PORT);
+        java.util.concurrent.Future<AsynchronousSocketChannel> accepted = listener.accept();
+        AsynchronousSocketChannel caller = AsynchronousSocketChannel.open();
+        caller.connect(listener.getLocalAddress()).get();
+        java.util.concurrent.Future<Integer> read = accepted.get().read(ByteBuffer.allocate(9));
+        show("asynchronous", () -> List.of(caller.write(ByteBuffer.allocate(4)).get(), read.get()));
+        show("asynchronous refusal", () -> AsynchronousSocketChannel.open().connect(gone).get());
     }
 }

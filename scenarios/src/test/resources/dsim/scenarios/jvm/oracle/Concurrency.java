@@ -6,6 +6,23 @@ import java.util.stream.*;
 public class Concurrency extends Probe {
     static volatile boolean flag;
 
+    static class Slow {
+        static final String VALUE;
+        static final Thread READER = spawn(Concurrency::readSlow);
+
+        static {
+            attempt("initializer", () -> Thread.sleep(50));
+            VALUE = "initialized";
+        }
+
+        Slow(int any) {}
+    }
+
+    static void readSlow() {
+        new Slow(flag ? 1 : 2);
+        System.out.println(Slow.VALUE);
+    }
+
     static synchronized void fail() {
         throw new IllegalStateException("inside");
     }
@@ -50,6 +67,11 @@ public class Concurrency extends Probe {
         while (!flag) {}
         Thread.currentThread().interrupt();
         attempt("interrupted sleep", () -> Thread.sleep(1));
+        Slow.READER.join();
+        show("virtual thread", () -> {
+            ExecutorService each = (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+            return each.submit(() -> new LinkedBlockingQueue<>().poll(20, TimeUnit.MILLISECONDS)).get();
+        });
         show("pool", () -> {
             ExecutorService pool = Executors.newFixedThreadPool(4);
             Lock lock = new ReentrantLock();
