@@ -130,7 +130,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                         + share(mark.failedRuns().size(), mark)
                         + mark.need().map(GradeReport::need).orElse("")
                         + alsoExits;
-            case UNTESTED, TEACHERS_PROGRAM ->
+            case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
                 kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + alsoExits;
             case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + alsoExits;
             case NO_PROGRAM, OTHER_FILES, BROKEN, NOT_STARTED -> kind.toString();

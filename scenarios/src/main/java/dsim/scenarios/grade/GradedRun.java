@@ -12,6 +12,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,6 +43,8 @@ public record GradedRun(RunSummary summary) {
     /** The checks that may fail just because a rule has missed a kind of fact. */
     private static final Pattern NEEDS_ALL_FACTS = Pattern.compile(
             "(?:\\w+ )?(?:leader-agreed|at-most-one-leader|two-leaders|mutual-exclusion|linearizable)\\b");
+
+    private static final Pattern OF_CHECKER = Pattern.compile("'finally checker .*?' was not tested: (.*)");
 
     static GradedRun of(RunResult result, Evidence evidence, ImmutableMap<Note, String> incidents) {
         RunSummary run = RunSummary.of(result);
@@ -75,6 +78,13 @@ public record GradedRun(RunSummary summary) {
                 .toList();
     }
 
+    /** The warnings that may explain its failed checks. */
+    Stream<String> hints() {
+        boolean readsFacts = summary.failed().stream()
+                .anyMatch(failure -> NEEDS_ALL_FACTS.matcher(failure.check()).lookingAt());
+        return warnings().stream().filter(warning -> readsFacts || !warning.startsWith("the watch rule"));
+    }
+
     Evidence evidence() {
         return new Evidence(
                 note(Note.LACK).orElse(""), notes(Note.CALM).contains("true"), notes(Note.ENDED), notes(Note.BLOCKED));
@@ -100,9 +110,9 @@ public record GradedRun(RunSummary summary) {
                 || failure(ScenarioRun.WITHIN_LIMITS).isPresent();
     }
 
-    /** Whether a checker has said why it cannot judge the run. */
-    boolean isLeftOpen() {
-        return note(Note.LACK).orElse("").startsWith("'finally checker ");
+    /** Why a checker cannot judge the run, if it has said so. */
+    Optional<String> doubtOfChecker() {
+        return note(Note.LACK).map(OF_CHECKER::matcher).filter(Matcher::matches).map(doubt -> doubt.group(1));
     }
 
     /** Whether no rule has given some kind of fact. */

@@ -62,6 +62,7 @@ public record Mark(
         NO_RESULT(Result.OPEN, "no result"),
         TEACHERS_PROGRAM(Result.OPEN, "the teacher's program failed"),
         OTHER_WORDING(Result.OPEN, "other wording or no output"),
+        LEFT_OPEN(Result.OPEN, "the checker cannot tell"),
         UNTESTED(Result.OPEN, "nothing tested");
 
         private final Result result;
@@ -103,9 +104,10 @@ public record Mark(
                 .or(() -> obstacle.map(
                         cause -> new Finding(kindOf(cause), runs.size(), String.valueOf(cause.getMessage()))))
                 .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
+                .or(() -> first(Kind.LEFT_OPEN, GradedRun::doubtOfChecker))
                 .or(() -> first(
                         Kind.OTHER_WORDING,
-                        run -> hasOtherWording && run.summary().outcome() != Status.PASS && !run.isLeftOpen()
+                        run -> hasOtherWording && run.summary().outcome() != Status.PASS
                                 ? Optional.of(String.join("; ", run.warnings()))
                                 : Optional.empty()))
                 .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
@@ -141,7 +143,9 @@ public record Mark(
                 .filter(failures -> !failures.isEmpty())
                 .map(failures -> Stream.concat(
                                 failures.stream().map(each -> each.check() + ": " + each.says()),
-                                run.warnings().stream().limit(2))
+                                run.note(GradedRun.Note.GAVE_UP)
+                                        .map(Stream::of)
+                                        .orElseGet(() -> run.hints().limit(2)))
                         .collect(Collectors.joining("; ")));
     }
 

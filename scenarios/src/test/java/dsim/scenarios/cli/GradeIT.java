@@ -143,6 +143,8 @@ class GradeIT {
                 solution.replace("return \"GOT_IT\" in answers", "return False"),
                 "stale",
                 solution.replace("self.members.setdefault(identity, address)", "pass"),
+                "deaf",
+                solution.replace("the leader is\", data", "the leader is\", max(self.members)"),
                 "swapped",
                 solution.replace("(int(sys.argv[3]), int(sys.argv[4]))", "(int(sys.argv[4]), int(sys.argv[3]))"));
         for (Map.Entry<String, String> student : students.entrySet()) {
@@ -157,8 +159,9 @@ class GradeIT {
                         "p1 does not answer the election that p2 sent",
                         "p2 announces itself at 16.0",
                         "p1 is the highest, but no announcement of it reaches p2",
-                        "swapped open",
+                        "swapped open the checker cannot tell",
                         "the GCD refused p1",
-                        "1 of 5 students passed, 1 open");
+                        "p3 announces itself, but p1 then prints",
+                        "1 of 6 students passed, 2 open");
     }
 }

@@ -51,19 +51,21 @@ class Phase(NamedTuple):
         ]
 
 
-def require_identities(run: Any) -> None:
+def identities(run: Any) -> dict[str, Identity]:
     """An identity is the first two numbers that a member sends to the GCD. Other arguments may explain a wrong one."""
     found: dict[str, Identity] = {}
     for message in run.messages:
         if message.receiver == GCD:
             found.setdefault(message.sender, tuple(map(int, re.findall(r"\d+", message.content)[:2])))
         elif message.sender == GCD and message.type != "Members":
-            run.leave_open(f"the GCD refused {message.receiver}, so check the command line: {message.content}")
+            answer = re.sub(r"^Reply\[text=|, isPickled=\w+\]$", "", message.content)
+            run.leave_open(f"the GCD refused {message.receiver} with '{answer}', so check the command line")
     for node in run.nodes:
         if node not in found:
             run.leave_open(f"{node} has not contacted the GCD, so check the command line")
     if sorted(found, key=found.__getitem__) != RANKS or len(set(found.values())) < len(RANKS):
         run.leave_open(f"the command line has to rank {' < '.join(RANKS)}, but the identities are {found}")
+    return found
 
 
 def phases(run: Any) -> Iterator[Phase]:
@@ -97,7 +99,7 @@ def usurpations(phase: Phase, programs: list[str]) -> Iterator[str]:
     """Announcements of a member that has not waited for an answer, or has ignored it."""
     for announced in phase.sent(COORDINATOR):
         node = announced.sender
-        asked = [m for m in phase.sent(ELECTION, node) if announced.time - AT_ONCE <= m.time <= announced.time]
+        asked = [m for m in phase.sent(ELECTION, node) if abs(m.time - announced.time) <= AT_ONCE]
         for m in asked if node in programs else []:
             answers = phase.sent(OK, m.receiver, node)
             if is_higher(m.receiver, node) and any(m.time <= answer.time <= m.time + AT_ONCE for answer in answers):
@@ -159,6 +161,7 @@ def judge_strictly(all_phases: list[Phase], programs: list[str]) -> None:
         for duty in chain(
             missing_elections(phase, programs),
             missing_answers(phase, programs),
+            usurpations(phase, programs),
             missing_announcements(phase, phase.live[:-1]),
             wrong_leaders(phase),
         ):
@@ -174,19 +177,31 @@ def judge_despite_feigning(all_phases: list[Phase], run: Any) -> None:
     ]
     if not any(m.sender in run.nodes for phase in all_phases for m in phase.sent(OK)):
         doubts.append("no program answers an election")
+    if 2 * sum(any(usurpations(phase, run.nodes)) for phase in all_phases) >= len(all_phases):
+        doubts.append("programs often announce themselves although a higher member answers")
     if (share := share_of_right_leader(all_phases)) < RIGHT_LEADER_MIN:
         doubts.append(f"{WITNESS} has the highest member as its leader for only {share:.0%} of the time")
     if doubts:
         run.leave_open(f"the programs seem to feign failures, which may be why {doubts[0]}")
 
 
+def doubt_printed_leaders(run: Any, phase: Phase, ids: dict[str, Identity]) -> None:
+    """Lines never fail a student. But one that names another leader right after the announcement needs a look."""
+    highest = phase.live[-1]
+    for node, arrived in {m.receiver: m.arrived for m in phase.sent(COORDINATOR, highest) if m.arrived}.items():
+        lines = [line.text for line in run.lines if line.node == node and arrived <= line.time <= arrived + AT_ONCE]
+        for text in [text for text in lines if re.search("(?i)leader|bully", text)][-1:]:
+            named = {other for other in ids if str(ids[other][1]) in text} - {node}
+            if named and highest not in named:
+                run.leave_open(f"after {phase.change}, {highest} announces itself, but {node} then prints '{text}'")
+
+
 def check(run: Any) -> None:
-    require_identities(run)
+    ids = identities(run)
     all_phases = list(phases(run))
-    for phase in all_phases:
-        for duty in usurpations(phase, run.nodes):
-            raise AssertionError(f"after {phase.change}, {duty}")
     if any(map(feigns_failures, all_phases)):
         judge_despite_feigning(all_phases, run)
     else:
         judge_strictly(all_phases, run.nodes)
+        for phase in all_phases:
+            doubt_printed_leaders(run, phase, ids)
