@@ -310,6 +310,10 @@
                   <shadedPattern>dsim.shaded.org.objectweb.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>com.google.re2j.</pattern>
+                  <shadedPattern>dsim.shaded.com.google.re2j.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.snakeyaml.</pattern>
                   <shadedPattern>dsim.shaded.org.snakeyaml.</shadedPattern>
                 </relocation>

@@ -424,7 +424,8 @@ public final class RunReport {
         Table.Builder table = Table.titled(
                 "checks",
                 result.verdicts().isEmpty() ? "" : "Checks",
-                Column.words("holds", "result"),
+                Column.words("holds", ""),
+                Column.words("", "result"),
                 Column.words("name", "check"),
                 Column.numbers("at", "", ""),
                 Column.words("node", ""),
@@ -432,6 +433,7 @@ public final class RunReport {
         for (Verdict verdict : result.verdicts()) {
             table.row(
                     verdict.holds(),
+                    result.outcome() == Status.VACUOUS && verdict.evaluated() == 0 ? "open" : verdict.holds(),
                     verdict.name(),
                     new Value.Time(verdict.atNanos()),
                     verdict.node().equals(TraceEvent.noNode())

@@ -161,7 +161,7 @@ class GradeIT {
                         "p1 is the highest, but no announcement of it reaches p2",
                         "swapped open the checker cannot tell",
                         "the GCD refused p1",
-                        "p3 announces itself, but p1 then prints",
+                        "p3 announces itself, but p2 then prints",
                         "1 of 6 students passed, 2 open");
     }
 }
