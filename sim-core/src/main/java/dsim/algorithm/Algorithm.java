@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
+import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.Storage;
 import dsim.algorithm.ActionDefinition.NoArguments;
@@ -258,6 +259,11 @@ public final class Algorithm<C extends Record, M, T> {
         return parts.narrator.get();
     }
 
+    /** See {@link Builder#appearances}. */
+    public Function<TraceEvent, Map<Address, Appearance>> appearances(Deployment<C> run) {
+        return parts.appearances.apply(run);
+    }
+
     public ImmutableList<String> details(TraceEvent event) {
         return parts.details.apply(event);
     }
@@ -295,6 +301,8 @@ public final class Algorithm<C extends Record, M, T> {
         private final Map<String, Function<C, Duration>> timeouts = new TreeMap<>();
         private Function<C, Optional<String>> sameForAllSeeds = group -> Optional.empty();
         private Supplier<Function<TraceEvent, Optional<String>>> narrator = () -> event -> Optional.empty();
+        private Function<Deployment<C>, Function<TraceEvent, Map<Address, Appearance>>> appearances =
+                run -> event -> ImmutableMap.of();
         private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
         private Function<Function<String, Measurement>, String> answer = metric -> "";
         private final ImmutableList.Builder<String> assumptions = ImmutableList.builder();
@@ -558,6 +566,18 @@ public final class Algorithm<C extends Record, M, T> {
         /** Describes the observations of its nodes. */
         public Builder<C, M, T> narrator(Sentences sentences) {
             return narrator(() -> sentences);
+        }
+
+        /**
+         * Says how nodes look in the player and in animations. A node keeps its appearance until it gets another one, or crashes.
+         *
+         * @param perRun makes a function that sees every event of the run, also those of other algorithms, and returns the new
+         *     appearances
+         */
+        public Builder<C, M, T> appearances(
+                Function<Deployment<C>, Function<TraceEvent, Map<Address, Appearance>>> perRun) {
+            appearances = perRun;
+            return this;
         }
 
         /** Lines below the sentence about an event, such as the steps of a computation. */

@@ -72,6 +72,7 @@ public final class Arbitrage implements AlgorithmProvider {
                         "quotes that took effect, and how many were dropped, by reason",
                         QuoteCount::new)
                 .narrator(ArbitrageNarration::new)
+                .appearances(run -> new ArbitrageAppearances())
                 .details(ArbitrageNarration::steps)
                 .live(
                         "arbitrage",

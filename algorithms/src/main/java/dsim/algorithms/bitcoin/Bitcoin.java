@@ -14,6 +14,7 @@ import dsim.algorithm.MetricDefinition;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.client.BitcoinClient;
 import dsim.algorithms.bitcoin.client.ClientConfig;
+import dsim.algorithms.bitcoin.metrics.BitcoinAppearances;
 import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
 import dsim.algorithms.bitcoin.metrics.BlockSpread;
 import dsim.algorithms.bitcoin.metrics.Fetches;
@@ -77,6 +78,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         "peers.failed", COUNT, "peers that did not deliver the block, by reason", Fetches::failures))
                 .answer(Bitcoin::answer)
                 .narrator(BitcoinNarration.SENTENCES)
+                .appearances(run -> BitcoinAppearances::ofClient)
                 .live(
                         "bitcoin",
                         "fetches a Bitcoin block, tampers with it, and reports why nodes reject it",
@@ -131,6 +133,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         run -> run.tampered().size()))
                 .metric(spread("best-blocks", "distinct tips at the end", BlockSpread::tipCount))
                 .narrator(BitcoinNarration.SENTENCES)
+                .appearances(BitcoinAppearances::new)
                 .serve(
                         "bitcoin",
                         "runs a Bitcoin full node that serves real blocks and emulates a node implementation",

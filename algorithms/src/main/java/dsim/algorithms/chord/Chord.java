@@ -12,6 +12,7 @@ import dsim.algorithm.Param;
 import dsim.algorithms.chord.client.ChordClient;
 import dsim.algorithms.chord.client.LiveChord;
 import dsim.algorithms.chord.client.LiveMember;
+import dsim.algorithms.chord.metrics.ChordAppearances;
 import dsim.algorithms.chord.metrics.ChordNarration;
 import dsim.algorithms.chord.metrics.ClientTasks;
 import dsim.algorithms.chord.metrics.LookupStatistics;
@@ -168,6 +169,10 @@ public final class Chord implements AlgorithmProvider {
                 .report(
                         "chord-ring",
                         run -> new RingReport(run.config().format().space()))
+                .appearances(run -> new ChordAppearances(
+                        run.config().format().space(),
+                        run.nodes(),
+                        run.groups().stream().anyMatch(group -> group.config().virtual() > 1)))
                 .problem(ChordConfig::problem)
                 .sameForAllSeeds(config -> config.placement().sameForAllSeeds())
                 .observedTheory((run, shared) -> shared.of(new Aggregate<>(() -> new ChordTheory(run)))::statements)

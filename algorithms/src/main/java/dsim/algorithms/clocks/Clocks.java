@@ -134,6 +134,7 @@ public final class Clocks implements AlgorithmProvider {
                         "true offset of each clock at the end; the value is the largest, without its sign",
                         TrueClocks::offsets))
                 .reportOfAggregates("clock-answer", run -> new ClockAnswer(run.of(CLOCKS)))
+                .appearances(ClockAppearances::new)
                 .metric(CLOCKS.metric(
                         "clock.skew",
                         MILLISECONDS,

@@ -55,6 +55,7 @@ public final class ElectionDescription {
                         "two-leaders",
                         "two live nodes lead at once",
                         (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)))
+                .appearances(run -> new ElectionAppearances())
                 .report("elections", run -> new ElectionTable(counted))
                 .metric(
                         "election.messages",

@@ -48,6 +48,7 @@ public final class Gcd implements AlgorithmProvider {
                 .deadlines(config -> Deadlines.DEFAULT.withIdle(IDLE))
                 .server()
                 .narrator(GcdNarration.OfServer::new)
+                .appearances(run -> new GcdAppearances())
                 .serve(
                         "gcd",
                         "Runs a Group Coordinator Daemon, with members on request",
@@ -128,6 +129,7 @@ public final class Gcd implements AlgorithmProvider {
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))
                 .observedTheory(GcdTheory::of)
                 .narrator(GcdNarration::ofElections)
+                .appearances(run -> new GcdAppearances())
                 .revision(
                         3,
                         "an election ends when all members follow another program",

@@ -84,6 +84,7 @@ public final class Raft implements AlgorithmProvider {
                         "logs-agree",
                         "no two nodes commit different entries at the same index",
                         run -> RaftChecks.logsAgree())
+                .appearances(RaftAppearances::new)
                 .narrator(new Sentences()
                         .on(BecameLeader.class, (node, leader) -> node + " leads term " + leader.term())
                         .on(

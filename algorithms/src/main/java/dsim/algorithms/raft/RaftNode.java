@@ -42,7 +42,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
     /** What survives a crash. */
     record Saved(long term, Optional<Address> vote, ImmutableList<Entry> log) {}
 
-    private enum Role {
+    enum Role {
         FOLLOWER,
         CANDIDATE,
         LEADER

@@ -4,9 +4,11 @@ import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tool;
@@ -19,6 +21,7 @@ import dsim.algorithms.torrent.metrics.LowerBound;
 import dsim.algorithms.torrent.metrics.NoPieceLost;
 import dsim.algorithms.torrent.metrics.SwarmTheory;
 import dsim.algorithms.torrent.metrics.ThroughputTable;
+import dsim.algorithms.torrent.metrics.TransferAppearances;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
@@ -63,6 +66,10 @@ public final class BitTorrent implements AlgorithmProvider {
                 .transport(any -> TRANSPORT)
                 .server()
                 .narrator(() -> BitTorrent::refusal)
+                .appearances(run -> event ->
+                        event.kind() == TraceEvent.Kind.START && run.nodes().contains(event.node())
+                                ? ImmutableMap.of(event.node(), Appearance.of("tracker"))
+                                : ImmutableMap.of())
                 // libtorrent announces every 5 minutes, whatever interval it is given
                 .serve(
                         "tracker",
@@ -90,6 +97,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), config.seed()))
                 .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
+                .appearances(run -> TransferAppearances.ofSwarm(run.nodes()))
                 .with(peer -> measured(peer, "peers", Distribution::ofSwarm))
                 .metric(DOWNLOADS.metric(
                         "swarm.downloading",
@@ -116,6 +124,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .assumes("the server does not crash: clients do not connect again")
+                .appearances(run -> TransferAppearances.ofServer(run.nodes()))
                 .with(transfer -> measured(transfer, "clients", Distribution::ofServer))
                 .report("throughput", ThroughputTable::new)
                 .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))

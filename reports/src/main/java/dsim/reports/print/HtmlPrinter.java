@@ -69,8 +69,10 @@ public final class HtmlPrinter {
         @media screen and (max-width: 560px) {
           body { padding: 20px 14px 36px; }
           h1 { font-size: 17px; } .answer { font-size: 14px; }
-          table { font-size: 12px; } th, td { padding: 4px; min-width: 0; overflow-wrap: anywhere; }
-          td.n, td.good, td.bad, td.open { white-space: normal; }
+          table { font-size: 12px; } th, td { padding: 4px; min-width: 0; }
+          td:not(.n) { min-width: 4em; }
+          figure { overflow-x: auto; } figure .drawing { min-width: 680px; }
+          figcaption { position: sticky; left: 0; }
           dl { display: block; } dd { margin: 0 0 8px; }
         }
         @media screen and (prefers-color-scheme: dark) {
@@ -91,6 +93,9 @@ public final class HtmlPrinter {
 
     /** Positions at which a long hash may be wrapped. */
     private static final Pattern LONG_DIGITS = Pattern.compile("[0-9a-f]{16}(?=[0-9a-f]{16})");
+
+    /** Positions at which the name of a metric may be wrapped. */
+    private static final Pattern DOT_IN_NAME = Pattern.compile("([a-z][.])([a-z])");
 
     private final StringBuilder html = new StringBuilder();
     private final Function<SpaceTime, String> diagrams;
@@ -246,7 +251,7 @@ public final class HtmlPrinter {
         html.append("<div class=\"scroll\"><table>\n<thead><tr>");
         for (Column column : table.columns()) {
             html.append(isRight(column) ? "<th scope=\"col\" class=\"n\">" : "<th scope=\"col\">")
-                    .append(escaped(column.heading()).replace(".", ".<wbr>"))
+                    .append(DOT_IN_NAME.matcher(escaped(column.heading())).replaceAll("$1<wbr>$2"))
                     .append("</th>");
         }
         html.append("</tr></thead>\n<tbody>\n");

@@ -38,7 +38,7 @@ public final class SpaceTimePage {
 
     /** The parts of the player, which {@code player.js} puts together. */
     private static final ImmutableList<String> PLAYER_SCRIPTS =
-            ImmutableList.of("pace", "moment", "rumours", "stage", "panel", "controls");
+            ImmutableList.of("pace", "looks", "moment", "rumours", "geometry", "labels", "stage", "panel", "controls");
 
     private SpaceTimePage() {}
 

@@ -1,4 +1,4 @@
-const SPEEDS = [0.25, 0.5, 1, 2, 4, 16, 64];
+const SPEEDS = [0.05, 0.25, 0.5, 1, 2, 4, 16, 64];
 
 /** The buttons, the scrubber and the keys of a player. They call the functions of act. */
 function createControls(root, act) {

@@ -4,38 +4,30 @@ const FLIGHT_MIN = 350, CROSS_STAYS = 800;
 /** The most messages that are drawn at once. */
 const FLIGHTS_MAX = 2000;
 
-/** What is to be seen at a time of the playing: the nodes with their states, the messages on their way, and the cuts. */
-function momentAt(run, pace, millis) {
-  const nanos = pace.nanosAt(millis), {places} = run.scene;
+/** What is to be seen at a time of the playing and of the run: the nodes with their states, the messages on their way, and the cuts. */
+function momentAt(run, pace, millis, nanos) {
+  const {places, width} = run.scene, looks = looksAt(run, nanos);
   const isNow = span => span.from <= nanos && (nanos < span.to || span.to >= run.end);
-  const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / 1000, y: y / 1000, outage: '', roles: [],
-    isStarted: !(run.startTimes[node] > nanos)}));
+  const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / width, y: y / 1000, outage: '', roles: [],
+    isStarted: !(run.startTimes[node] > nanos), look: looks[node]}));
+  const marks = looks.slice(places.length).map(look => ({look}));
   for (const span of run.states) {
     const node = isNow(span) && nodes[run.positions.get(span.node)];
     if (node && span.isDown) node.outage = span.label;
     else if (node) node.roles.push(span);
   }
   const cuts = run.scene.cuts.filter(isNow), partition = cuts.findLast(cut => cut.isPartition);
-  if (partition) {
-    const since = millis - pace.millisAt(partition.from), until = pace.millisAt(partition.to) - millis;
-    separate(nodes, partition.parts, Math.min(1, since / 300, partition.to >= run.end ? 1 : until / 300));
-  }
-  const all = flightsAt(run, pace, millis), oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
+  const apart = partition && Math.min(1, (millis - pace.millisAt(partition.from)) / 300,
+      partition.to >= run.end ? 1 : (pace.millisAt(partition.to) - millis) / 300);
+  const all = flightsAt(run, pace, millis, nanos), oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
   const flights = oneIn === 1 ? all : all.filter(flight => (Math.imul(flight.sent, 0x9e3779b1) >>> 16) % oneIn === 0);
-  return {nanos, nodes, cuts, partition, flights, oneIn, rumour: rumourAt(run, nanos)};
-}
-
-/** Moves the parts of a partition a share of the way to places side by side. */
-function separate(nodes, parts, share) {
-  parts.forEach((part, i) => part.map(node => nodes[node]).forEach(node => {
-    node.x += share * ((i + 0.15 + 0.7 * node.x) / parts.length - node.x);
-  }));
+  return {nanos, nodes, marks, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
 }
 
 /** The messages on their way, each with the share of it that it has covered. A lost one stops short of its receiver. */
-function flightsAt(run, pace, millis) {
+function flightsAt(run, pace, millis, now) {
   const flights = [], shown = run.scene.places.length;
-  const oldest = pace.nanosAt(millis - FLIGHT_MIN - CROSS_STAYS), now = pace.nanosAt(millis);
+  const oldest = pace.nanosAt(millis - FLIGHT_MIN - CROSS_STAYS);
   const future = first(run.kind.length, i => run.time[i] > now);
   for (let a = first(run.to.length, i => run.time[run.to[i]] >= oldest); a < run.to.length; a++) {
     const sent = run.from[a], over = run.to[a];

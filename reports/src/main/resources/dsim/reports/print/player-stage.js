@@ -12,15 +12,9 @@ function addMark(pen, look, x, y, size) {
 
 /** Draws moments of a run on a canvas, and finds what is drawn at a point. */
 function createStage(canvas) {
-  const NAMED_MAX = 40, FEW_FLIGHTS = 120, LABELLED_MAX = 10;
+  const FEW_FLIGHTS = 120, LABELLED_MAX = 10;
   const pen = canvas.getContext('2d');
-  let run, moment, colour, radius, width, height;
-
-  /** The nodes fill an area that is at most somewhat wider than high; a partition takes the whole width. */
-  function pointOf(node) {
-    const margin = radius + 22, wide = Math.min(width - 2 * margin, (height - 2 * margin) * (run.scene.cuts.length ? 2 : 1.5));
-    return [(width - wide) / 2 + node.x * wide, margin + node.y * (height - 2 * margin)];
-  }
+  let run, moment, colour, geometry, radius, width, height;
 
   /** Messages keep to the right, so that both directions can be seen. */
   function pointOnWay({from, to}, share) {
@@ -47,15 +41,18 @@ function createStage(canvas) {
     addLine([x - half, y + half], [x + half, y - half]);
   }
 
-  function write(text, x, y, style, font = FONT) {
-    Object.assign(pen, {font, textAlign: 'center', lineJoin: 'round', strokeStyle: colour.paper, lineWidth: 3, fillStyle: style});
+  function write(text, x, y, style, font = FONT, halo = 3) {
+    Object.assign(pen, {font, textAlign: 'center', lineJoin: 'round', strokeStyle: colour.paper, lineWidth: halo, fillStyle: style});
     const half = pen.measureText(text).width / 2 + 2, middle = Math.max(half, Math.min(width - half, x));
     pen.strokeText(text, middle, y);
     pen.fillText(text, middle, y);
   }
 
   function drawNetwork() {
-    const {nodes, cuts, partition} = moment;
+    const {nodes, cuts, partition} = moment, {ring} = geometry;
+    pen.beginPath();
+    if (ring && !partition) pen.arc(...ring.centre, ring.radius, 0, 2 * Math.PI);
+    stroke(colour.grid, 3);
     pen.beginPath();
     if (run.scene.links.length < 1500) run.scene.links.forEach(([from, to]) => addLine(nodes[from].point, nodes[to].point));
     stroke(colour.grid, 1.5);
@@ -64,28 +61,30 @@ function createStage(canvas) {
       senders.slice(0, 20).forEach(from => receivers.slice(0, 20).forEach(to => addLine(nodes[from].point, nodes[to].point)));
     }
     partition?.parts.forEach((_, i, parts) => {
-      const [x] = pointOf({x: i / parts.length, y: 0});
-      if (i) addLine([x, 4], [x, height - 4]);
+      if (i) addLine(...geometry.borderOf(i, parts.length));
     });
     stroke(colour.series[1], partition ? 4 : 2, [9, 7]);
   }
 
   function drawFlights(type, flights) {
     const isFaint = run.isHeartbeat[type], look = run.look[type], style = colour.series[look % 6];
-    const areFew = moment.flights.length <= FEW_FLIGHTS, size = isFaint ? 3 : areFew ? 6 : 2.5;
+    const areFew = moment.flights.length <= FEW_FLIGHTS, size = isFaint || !areFew ? 3 : 6;
     if (areFew) {
       pen.globalAlpha = isFaint ? 0.1 : 0.3;
       pen.beginPath();
       flights.forEach(flight => addLine(pointOnWay(flight, Math.max(0, flight.share - 0.25)), flight.point));
       stroke(style, 2);
     }
-    pen.globalAlpha = isFaint ? 0.35 : 1;
+    pen.globalAlpha = isFaint ? 0.35 : areFew ? 1 : 0.55;
     pen.fillStyle = style;
     pen.beginPath();
-    for (const {point: [x, y], isOver} of flights) {
-      if (!isOver && areFew) addMark(pen, look, x, y, size);
-      else if (!isOver) pen.fillRect(x - size, y - size, 2 * size, 2 * size);
-    }
+    flights.filter(flight => !flight.isOver).forEach((flight, i) => {
+      addMark(pen, look, ...flight.point, size);
+      if (i % 50 === 49) { // longer paths take disproportionately long
+        pen.fill();
+        pen.beginPath();
+      }
+    });
     pen.fill();
     pen.beginPath();
     flights.filter(flight => flight.isOver).forEach(flight => addCross(flight.point, size + 1));
@@ -96,19 +95,66 @@ function createStage(canvas) {
     }
   }
 
-  function drawNode(node, position, isSelected) {
-    const [x, y] = node.point, role = node.roles[0], {rumour} = moment;
-    const isInformed = rumour?.reached.get(position) <= moment.nanos;
-    const tint = node.outage ? colour.series[5] : role ? colour.series[role.look] : isInformed && colour.series[run.look[rumour.type] % 6];
+  /** An arrow to the rim of a node or mark. A bent one keeps clear of the nodes that it passes on a ring. */
+  function drawArrow(from, to, style, lineWidth, isBent = false) {
+    if (!from.point || !to.point || from === to) return;
+    const [x2, y2] = to.point, middle = from.point.map((start, axis) => (start + to.point[axis]) / 2);
+    const [x1, y1] = isBent ? middle.map((at, axis) => at + 0.5 * (geometry.ring.centre[axis] - at)) : from.point;
+    const length = Math.hypot(x2 - x1, y2 - y1), gap = (to.look.place ? MARK_RADIUS : radius) + 2;
+    const head = Math.min(6 + 2 * lineWidth, length - gap - radius / 2);
+    if (head < 2) return;
+    const at = (back, aside) => [x2 - (back * (x2 - x1) + aside * (y2 - y1)) / length, y2 - (back * (y2 - y1) - aside * (x2 - x1)) / length];
     pen.beginPath();
-    pen.arc(x, y, role ? Math.max(radius, 7) : radius, 0, 2 * Math.PI);
-    pen.fillStyle = colour.paper;
-    pen.fill();
-    if (tint) {
-      Object.assign(pen, {fillStyle: tint, globalAlpha: radius < 10 && !node.outage ? 1 : 0.35}).fill();
-      pen.globalAlpha = 1;
-    }
-    stroke(tint || (node.isStarted ? colour.ink : colour.grid), role ? 4 : 1.5, node.outage === 'paused' ? [4, 3] : []);
+    pen.moveTo(...from.point);
+    pen.quadraticCurveTo(x1, y1, ...at(gap + head, 0));
+    stroke(style, lineWidth);
+    pen.beginPath();
+    [at(gap, 0), at(gap + head, head / 2.2), at(gap + head, -head / 2.2)].forEach(corner => pen.lineTo(...corner));
+    Object.assign(pen, {fillStyle: style}).fill();
+  }
+
+  function drawArrows(selected) {
+    const things = [...moment.nodes, ...moment.marks];
+    things.forEach((thing, position) => {
+      const {pointer, path = [], isWrong} = thing.look, style = tintOf(thing.look, colour) ?? colour.faint;
+      const isInFocus = isWrong || position === selected;
+      pen.globalAlpha = isInFocus ? 1 : 0.6;
+      if (pointer >= 0 && (isInFocus || moment.nodes.length <= NAMED_MAX)) drawArrow(thing, things[pointer], style, 1.5);
+      pen.globalAlpha = thing.look.group ? 1 : 0.5;
+      path.slice(1).forEach((stop, i) => drawArrow(things[path[i]], things[stop], style, 3, geometry.ring && !moment.partition && stop < moment.nodes.length));
+    });
+    pen.globalAlpha = 1;
+  }
+
+  function fill(style, alpha) {
+    Object.assign(pen, {fillStyle: style, globalAlpha: alpha}).fill();
+    pen.globalAlpha = 1;
+  }
+
+  /** Fills a share of the height of a node, from below. */
+  function drawShare([x, y], share, style) {
+    const angle = Math.asin(1 - 2 * share);
+    pen.beginPath();
+    pen.arc(x, y, radius, angle, Math.PI - angle);
+    fill(style, radius < 13 ? 0.85 : 0.5);
+  }
+
+  function drawNode(node, position, isSelected) {
+    const [x, y] = node.point, role = node.roles[0], {rumour} = moment, {look} = node;
+    const isInformed = rumour?.reached.get(position) <= moment.nanos, ofGroup = tintOf(look, colour);
+    const tint = node.outage ? colour.series[5]
+        : ofGroup ?? (role ? colour.series[role.look] : isInformed && colour.series[run.look[rumour.type] % 6]);
+    const addDisc = () => {
+      pen.beginPath();
+      pen.arc(x, y, role ? Math.max(radius, 7) : radius, 0, 2 * Math.PI);
+    };
+    addDisc();
+    fill(colour.paper, 1);
+    if (tint) fill(tint, ofGroup && !node.outage ? 0.1 : radius < 10 && !node.outage ? 1 : 0.35);
+    if (look.percent) drawShare(node.point, look.percent / 100, tint || colour.faint);
+    addDisc();
+    stroke(tint || (node.isStarted ? colour.ink : colour.grid), role ? 4 : look.isWrong ? 3 : radius < 4 ? 0.7 : 1.5,
+        node.outage === 'paused' ? [4, 3] : []);
     pen.beginPath();
     if (node.outage === 'down') addCross(node.point, radius * 0.8);
     stroke(colour.series[1], radius < 10 ? 1.5 : 3);
@@ -117,26 +163,33 @@ function createStage(canvas) {
     stroke(colour.ink, 1, [3, 3]);
   }
 
-  function nameNode(node, isSelected) {
-    const [x, y] = node.point, isNamed = moment.nodes.length <= NAMED_MAX;
-    const state = [node.outage, ...node.roles.map(role => role.label)].filter(Boolean).join(', ');
-    if (isNamed || isSelected) {
-      write(node.name, x, measure(node.name) < 2 * radius + 10 ? y + 4.5 : y + radius + 15, node.isStarted ? colour.ink : colour.faint);
-    }
-    if (state && (isNamed || node.roles.length && moment.nodes.filter(other => other.roles.length).length < 10)) {
-      write(state, x, y - radius - 7, node.outage ? colour.series[1] : colour.series[node.roles[0].look], 'bold ' + FONT);
+  /** A mark that a node would hide stands outside of the ring. While the nodes of a ring are set apart, it has no place. */
+  function placeMark(mark) {
+    if (moment.partition && geometry.ring) return;
+    const [x, y] = mark.point = geometry.pointOf(geometry.placeOf(mark.look.place)), clear = radius + MARK_RADIUS + 2;
+    if (mark.look.isOnRing && moment.nodes.some(({point}) => Math.hypot(point[0] - x, point[1] - y) < clear - MARK_RADIUS)) {
+      mark.point = mark.point.map((at, axis) => at + (at - geometry.ring.centre[axis]) * clear / geometry.ring.radius);
     }
   }
 
+  function drawMark({point, look}) {
+    pen.beginPath();
+    addMark(pen, 3, ...point, MARK_RADIUS);
+    fill(tintOf(look, colour) ?? colour.faint, 1);
+  }
+
   function draw(ofRun, now, colours, selected) {
+    const isSame = run === ofRun && width === canvas.clientWidth && height === canvas.clientHeight, scale = devicePixelRatio;
     [run, moment, colour, width, height] = [ofRun, now, colours, canvas.clientWidth, canvas.clientHeight];
-    const scale = devicePixelRatio, count = moment.nodes.length;
+    if (!isSame) geometry = createGeometry(run, width, height - rowsHeight(run));
     if (canvas.width !== Math.round(width * scale)) canvas.width = Math.round(width * scale);
     if (canvas.height !== Math.round(height * scale)) canvas.height = Math.round(height * scale);
     pen.setTransform(scale, 0, 0, scale, 0, 0);
     pen.clearRect(0, 0, width, height);
-    radius = Math.max(2, Math.min(22, Math.min(width, height) / (run.scene.links.length ? 4.5 * Math.sqrt(2 * count) : count)));
-    moment.nodes.forEach(node => node.point = pointOf(node));
+    radius = moment.partition && width < 500 ? Math.max(2, (1 - 0.3 * moment.apart) * geometry.radius) : geometry.radius;
+    moment.nodes.forEach(node => node.point = geometry.pointOf(node));
+    if (moment.partition) geometry.separate(moment.partition.parts.map(part => part.map(node => moment.nodes[node])), moment.apart);
+    moment.marks.filter(mark => mark.look.place).forEach(placeMark);
     const byType = run.names.map(() => []);
     for (const flight of moment.flights) {
       flight.point = pointOnWay(flight, flight.share);
@@ -144,8 +197,11 @@ function createStage(canvas) {
     }
     drawNetwork();
     byType.forEach((flights, type) => flights.length && drawFlights(type, flights));
+    drawArrows(selected);
     moment.nodes.forEach((node, position) => drawNode(node, position, position === selected));
-    moment.nodes.forEach((node, position) => nameNode(node, position === selected));
+    moment.marks.filter(mark => mark.point && mark.look.isOnRing).forEach(drawMark);
+    drawLabels({moment, geometry, radius, colour, selected}, write);
+    if (run.rows.length) drawRows(pen, run.rows.map(node => moment.nodes[node]), geometry.height, width, colour);
   }
 
   /** The position of the node at a point, or -1; and else the message that is near it. */

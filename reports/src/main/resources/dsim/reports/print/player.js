@@ -6,6 +6,7 @@
  */
 function createPlayer(parent, colours, onTime) {
   const LEAD_IN = 5000; // milliseconds of playing before a failure
+  const SENTENCE_STAYS = 4000; // milliseconds of playing
   const root = make('div', parent, {className: 'player', hidden: true});
   const canvas = make('canvas', root, {className: 'stage', onclick});
   canvas.setAttribute('role', 'img');
@@ -15,6 +16,7 @@ function createPlayer(parent, colours, onTime) {
   headline.setAttribute('aria-live', 'polite');
   const controls = createControls(root, {toggle: () => isPlaying ? pause() : play(), step, scrub: moveTo});
   const side = make('div', root, {className: 'side'});
+  const groups = make('ul', side, {className: 'groups'});
   const types = make('div', side, {className: 'types'}), note = make('p', side, {className: 'note'});
   const choice = make('select', side, {onchange: () => select(Number(choice.value))});
   choice.setAttribute('aria-label', 'Node to describe');
@@ -22,25 +24,28 @@ function createPlayer(parent, colours, onTime) {
   const story = make('ol', side, {className: 'story'});
 
   const stage = createStage(canvas);
-  let run, pace, colour, moment, stops, millis = 0, selected = -1, isPlaying = false, frame, frameTime;
+  let run, pace, colour, moment, stops, millis = 0, nanos = 0, selected = -1, isPlaying = false, frame, frameTime;
   new ResizeObserver(() => run && draw()).observe(canvas);
 
   function draw(isMoved = false) {
-    moment = momentAt(run, pace, millis);
+    moment = momentAt(run, pace, millis, nanos);
     stage.draw(run, moment, colour, selected);
     controls.show(millis, moment.nanos, isPlaying);
-    const event = latest(run.scene.story, moment.nanos), sentence = narrationAt(run, moment.nanos);
+    const event = latest(run.scene.captions, nanos), listed = latest(run.scene.story, nanos), sentence = narrationAt(run, nanos);
+    const isCurrent = sentence && sentence.at > (event?.at ?? -1) && millis - pace.millisAt(sentence.at) < SENTENCE_STAYS;
     setText(headline, event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '');
-    setText(narration, sentence === event?.text ? '' : sentence);
+    setText(narration, isCurrent ? sentence.text : '');
+    fillGroups(moment, groups, colour);
     setText(note, describeStage(run, moment));
     setText(state, selected < 0 ? '' : describeNode(run, moment, selected).join('\n'));
-    [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === event));
+    [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));
     onTime(moment.nanos, isMoved);
     player.ondraw(moment.nodes[selected], isPlaying);
   }
 
   function advance(now) {
     millis = Math.min(pace.length, millis + Math.min(100, now - (frameTime ?? now)) * controls.speed());
+    nanos = Math.max(nanos, pace.nanosAt(millis));
     frameTime = now;
     isPlaying = millis < pace.length;
     draw();
@@ -49,7 +54,7 @@ function createPlayer(parent, colours, onTime) {
 
   function play() {
     if (isPlaying) return;
-    if (millis >= pace.length) millis = 0;
+    if (millis >= pace.length) millis = nanos = 0;
     [isPlaying, frameTime] = [true, undefined];
     frame = requestAnimationFrame(advance);
   }
@@ -62,13 +67,23 @@ function createPlayer(parent, colours, onTime) {
   }
 
   function moveTo(time) {
-    millis = time;
+    [millis, nanos] = [time, pace.nanosAt(time)];
+    draw(true);
+  }
+
+  /** Sets the time of the run exactly, which the time of the playing cannot. */
+  function setInstant(instant) {
+    [millis, nanos] = [pace.millisAt(instant), Math.min(run.end, Math.round(instant))];
+  }
+
+  function goTo(instant) {
+    setInstant(instant);
     draw(true);
   }
 
   function step(direction) {
-    const next = direction > 0 ? stops.find(stop => stop > millis + 1) : stops.findLast(stop => stop < millis - (isPlaying ? 700 : 1));
-    moveTo(next ?? (direction > 0 ? pace.length : 0));
+    const before = isPlaying ? pace.nanosAt(millis - 700) : nanos;
+    goTo(direction > 0 ? stops.find(stop => stop > nanos) ?? run.end : stops.findLast(stop => stop < before) ?? 0);
   }
 
   function select(node) {
@@ -83,11 +98,11 @@ function createPlayer(parent, colours, onTime) {
     if (flight) player.onmessage(flight.sent, identity(run, flight.sent));
   }
 
-  /** The times of the events that matter: those of the story, and sentences of the algorithm that are well apart from others. */
+  /** The times of the events that matter. Of an algorithm without news, these include sentences that are well apart from others. */
   function findStops() {
-    const times = run.scene.story.map(event => pace.millisAt(event.at));
-    for (const {at} of run.scene.narration) {
-      if (times.every(time => Math.abs(time - pace.millisAt(at)) > 2500)) times.push(pace.millisAt(at));
+    const times = [...run.scene.stops];
+    for (const {at} of run.scene.hasNews ? [] : run.scene.narration) {
+      if (times.every(time => Math.abs(pace.millisAt(time) - pace.millisAt(at)) > 2500)) times.push(at);
     }
     return times.sort((a, b) => a - b);
   }
@@ -99,6 +114,11 @@ function createPlayer(parent, colours, onTime) {
     run.startTimes = [];
     run.changes.forEach(event => run.startTimes[run.node[event]] ??= run.time[event]);
     run.rumours = run.scene.links.length ? findRumours(run) : [];
+    run.rows = nodesWithRows(run);
+    root.style.setProperty('--rows', rowsHeight(run) + 'px');
+    root.classList.toggle('wide', run.scene.width > 1300 && run.scene.places.length > 3);
+    root.classList.toggle('grouped', run.scene.looks.all.some(look => look.group));
+    if (!run.scene.story.length) run.scene.story = run.scene.captions;
     stops = findStops();
     root.hidden = false;
     controls.load(run, pace);
@@ -108,7 +128,7 @@ function createPlayer(parent, colours, onTime) {
     choice.value = selected = selected < run.scene.places.length ? selected : -1;
     story.replaceChildren();
     for (const {at, text} of run.scene.story.slice(0, 100)) {
-      const item = make('button', make('li', story), {type: 'button', onclick: () => moveTo(pace.millisAt(at))});
+      const item = make('button', make('li', story), {type: 'button', onclick: () => goTo(at)});
       make('time', item, {textContent: (at / 1e9).toFixed(3) + ' s'});
       make('span', item, {textContent: text});
     }
@@ -125,19 +145,19 @@ function createPlayer(parent, colours, onTime) {
     extras,
     play, pause,
     /** Shows a run from an instant. Without one, a failed run begins shortly before its failure. */
-    show(next, nanos) {
+    show(next, instant) {
       if (!next.scene.pace) return;
       load(next);
       const failure = run.marks.find(mark => mark.isFailure);
-      millis = nanos !== undefined ? pace.millisAt(nanos) : failure ? Math.max(0, pace.millisAt(failure.at) - LEAD_IN) : 0;
+      setInstant(instant ?? (failure ? pace.nanosAt(pace.millisAt(failure.at) - LEAD_IN) : 0));
       player.recolour();
       if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
     },
     /** Stops at an instant. */
-    seek(nanos) {
+    seek(instant) {
       if (!run) return;
       pause();
-      millis = pace.millisAt(nanos);
+      setInstant(instant);
       draw();
     },
     recolour() {
@@ -148,8 +168,11 @@ function createPlayer(parent, colours, onTime) {
     },
     /** What is drawn, for programs. */
     drawn: () => moment && {nanos: moment.nanos, isPlaying, caption: headline.textContent, length: pace.length,
-      nodes: moment.nodes.map(({name, outage, roles, point}) => ({name, outage, point, roles: roles.map(role => role.label)})),
-      messages: moment.flights.map(({sent, share, isOver, point}) => ({identity: identity(run, sent), share, isLost: isOver, point}))},
+      nodes: moment.nodes.map(({name, outage, roles, point, look, written = []}) =>
+        ({name, outage, point, roles: roles.map(role => role.label), look, written})),
+      marks: moment.marks.filter(mark => mark.point),
+      messages: moment.flights.map(({sent, share, isOver, point, type}) =>
+        ({identity: identity(run, sent), share, isLost: isOver, point, look: run.look[type]}))},
   };
   return player;
 }

@@ -54,11 +54,11 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     });
     const crosses = [];
     for (const key of Object.keys(groups).sort((a, b) => a % 2 - b % 2)) { // faint ones below the others
-      const arrows = groups[key], index = key >> 1, isFaded = key % 2 === 0;
+      const arrows = groups[key], index = key >> 1, type = run.look.indexOf(index), isFaded = key % 2 === 0;
       pen.strokeStyle = pen.fillStyle = colour.series[index % 6];
-      pen.globalAlpha = isFaded ? 0.12 : count > 3000 || run.isHeartbeat[run.looks[index]] ? 0.5 : 1;
+      pen.globalAlpha = isFaded ? 0.12 : count > 3000 || run.isHeartbeat[type] ? 0.5 : 1;
       pen.lineWidth = count > 1000 ? 0.8 : 1.4;
-      pen.setLineDash(count > 1000 ? [] : run.dash[run.looks[index]]);
+      pen.setLineDash(count > 1000 ? [] : run.dash[type]);
       for (let i = 0; i < arrows.length; i += 50) { // longer paths take disproportionately long
         pen.beginPath();
         for (let j = i; j < Math.min(arrows.length, i + 50); j++) {

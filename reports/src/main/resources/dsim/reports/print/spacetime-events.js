@@ -4,6 +4,22 @@ const seconds = (nanos, digits = 6) => (nanos / 1e9).toFixed(digits).replace(/(\
 
 const content = (run, event) => run.text[event] < 0 ? '' : run.texts[run.text[event]];
 
+/** A name from code in words: "became leader" for BecameLeader. */
+const inWords = name => name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
+
+/** The texts of records in words: "became leader (self: 7)" for BecameLeader[self=7]. Other texts stay as they are. */
+function readable(text) {
+  if (!/\b[A-Z]\w*\[(\]|[a-z]\w*=)/.test(text)) return text;
+  return text.replace(/\b(\w+)=([A-Z]\w*)\[/g, (all, field, type) => inWords(field) === inWords(type) ? field + '=[' : all)
+      .replace(/\b([A-Z]\w*)\[(\])?/g, (_, type, isEmpty) => inWords(type) + (isEmpty ? '' : ' ['))
+      .replace(/(\[|, )is([A-Z]\w*)=(true|false)/g, (_, before, field, value) => before + (value === 'true' ? '' : 'not ') + inWords(field))
+      .replace(/(\[|, )([a-z]\w*)=/g, (_, before, field) => `${before}${inWords(field)}: `)
+      .replace(/\b2000-01-01T([\d:.]+)Z/g, '$1').replaceAll('[]', 'none').replaceAll('[', '(').replaceAll(']', ')');
+}
+
+/** What an event is about. Only a text that is a record as a whole is put into words: the others are those of programs. */
+const inPlainWords = (run, event) => /^[A-Z]\w*\[.*[\]…]$/.test(content(run, event)) ? readable(content(run, event)) : content(run, event);
+
 /** Such as p1->p3 Election#2. */
 function identity(run, event) {
   if (!run.number) {
@@ -25,7 +41,7 @@ function identity(run, event) {
 
 function short(run, event) {
   const kind = run.kinds[run.kind[event]];
-  return kind === 'observation' || kind === 'timer' || kind === 'action' ? content(run, event).slice(0, 60) : kind;
+  return kind === 'observation' || kind === 'timer' || kind === 'action' ? inPlainWords(run, event).slice(0, 60) : kind;
 }
 
 function sentence(run, event) {
@@ -34,15 +50,15 @@ function sentence(run, event) {
     case 'send': return `${node} sends ${identity(run, event)}`;
     case 'deliver': return `${node} receives ${identity(run, sent)}`;
     case 'drop': return `${identity(run, sent)} is lost: ${run.names[run.name[event]]}`;
-    case 'timer': return `the timer ${content(run, event)} of ${node} fires`;
-    case 'observation': return `${node} reports ${content(run, event)}`;
-    case 'storage': return `${node} uses its storage: ${content(run, event)}`;
-    case 'action': return `a client requests at ${node}: ${content(run, event)}`;
+    case 'timer': return `the timer ${inPlainWords(run, event)} of ${node} fires`;
+    case 'observation': return `${node} reports ${inPlainWords(run, event)}`;
+    case 'storage': return `${node} uses its storage: ${inPlainWords(run, event)}`;
+    case 'action': return `a client requests at ${node}: ${inPlainWords(run, event)}`;
     case 'start': return `${node} starts`;
     case 'crash': return `${node} crashes`;
     case 'pause': return `${node} is paused`;
     case 'resume': return `${node} resumes`;
-    default: return `${node}: ${kind} ${content(run, event)}`;
+    default: return `${node}: ${kind} ${inPlainWords(run, event)}`;
   }
 }
 

@@ -6,16 +6,22 @@
 function createNavigation(view, on) {
   const LEFT_MAX = 150, ROW_MIN = 6, ROW_MAX = 64;
   const {position, ofTime, placeOf, timeAt, end, toY, height, isHidden, isFaint} = view;
+  const styles = new Map(); // of the types of messages, by name
   let opened = null; // the last mark that was centred
 
-  /** Replaces the run. Nothing of the new one is selected or hidden. */
-  function load(run) {
+  /** Replaces the run. Nothing of the new one is selected or hidden. In a variant of the run before, all types keep their looks. */
+  function load(run, isVariant) {
     run.looks = run.names.map((_, name) => name).filter(name => run.counts[name]) // in the order of the chart of messages
         .sort((a, b) => run.counts[b] - run.counts[a] || (run.names[a] < run.names[b] ? -1 : 1));
     run.isHeartbeat = run.names.map((_, name) => run.scene.heartbeats?.includes(name));
-    const bold = run.looks.filter(name => !run.isHeartbeat[name]);
-    run.dash = run.names.map((_, name) => run.isHeartbeat[name] ? [2, 3] : DASHES[Math.max(0, bold.indexOf(name)) % DASHES.length]);
-    run.look = run.names.map((_, name) => run.looks.indexOf(name));
+    if (!isVariant) styles.clear();
+    for (const name of run.looks.filter(each => !styles.has(run.names[each]))) {
+      const bold = [...styles.values()].filter(style => !style.isHeartbeat).length, isHeartbeat = run.isHeartbeat[name];
+      styles.set(run.names[name], {look: styles.size, isHeartbeat, dash: isHeartbeat ? [2, 3] : DASHES[bold % DASHES.length]});
+    }
+    run.dash = run.names.map(name => styles.get(name)?.dash ?? []);
+    run.look = run.names.map(name => styles.get(name)?.look ?? -1);
+    run.looks.sort((a, b) => run.look[a] - run.look[b]);
     run.states = [...run.spans, ...outages(run)];
     const roles = [...new Set(run.spans.filter(span => span.node).map(span => span.label))].sort();
     run.states.forEach(span => span.look = 2 + roles.indexOf(span.label) % 3);

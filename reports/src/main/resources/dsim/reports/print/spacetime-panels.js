@@ -24,7 +24,7 @@ function describe({run, selected}, go, detail) {
   make('b', text, {textContent: sentence(run, selected)});
   text.append(` at ${seconds(run.time[selected], 9)}`);
   if (sent !== selected) text.append(`, ${seconds(run.time[selected] - run.time[sent], 9)} after it was sent`);
-  if (run.kind[sent] === run.SEND && content(run, sent)) make('p', detail, {textContent: content(run, sent)});
+  if (run.kind[sent] === run.SEND && content(run, sent)) make('p', detail, {textContent: inPlainWords(run, sent)});
   const links = (title, events) => {
     if (!events.length) return;
     make('span', detail, {textContent: title});
@@ -43,13 +43,13 @@ function describe({run, selected}, go, detail) {
 /** Lists the types of messages, and the hidden nodes. */
 function fillLegend({run, hiddenNames, hiddenNodes}, go, legend, palette) {
   legend.replaceChildren();
-  run.looks.slice(0, 30).forEach((name, i) => {
+  run.looks.slice(0, 30).forEach(name => {
     const item = make('button', legend, {type: 'button', title: 'hide or show', onclick: () => {
       hiddenNames[name] ^= 1;
       go.arrange();
     }});
     item.setAttribute('aria-pressed', String(!hiddenNames[name]));
-    item.innerHTML = `<svg width="34" height="10"><path d="M0 5H34" stroke="${palette.series[i % 6]}" stroke-width="2.5"
+    item.innerHTML = `<svg width="34" height="10"><path d="M0 5H34" stroke="${palette.series[run.look[name] % 6]}" stroke-width="2.5"
       stroke-dasharray="${run.dash[name].join(' ') || 'none'}"/></svg>`;
     item.append(`${run.names[name]} ${run.counts[name].toLocaleString('en')}`);
   });

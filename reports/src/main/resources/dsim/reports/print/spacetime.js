@@ -83,10 +83,10 @@ function spaceTime(root, link = () => {}) {
     fillLegend(view, go, legend, screen.colours(false));
   }
 
-  function load(bytes) {
+  function load(bytes, isVariant = false) {
     root.inert = true;
     screen.resize();
-    go.load(readRun(bytes));
+    go.load(readRun(bytes), isVariant);
     failure.hidden = !view.run.marks.some(mark => mark.isFailure);
   }
 
@@ -118,7 +118,7 @@ function spaceTime(root, link = () => {}) {
       const {run: before, selected, from, to, scroll} = view;
       const middle = (from + to) / 2, nanos = view.timeAt(middle);
       const origin = before.origin(selected), place = view.position(origin);
-      load(bytes);
+      load(bytes, true);
       const run = view.run, anchor = selected < 0 ? -1 : counterpart(run, before, origin);
       go.move(anchor < 0 ? view.ofTime(nanos) - middle : view.position(anchor) - place);
       go.scrollBy(scroll);

@@ -24,6 +24,7 @@ import dsim.scenarios.diagram.GraphMl;
 import dsim.scenarios.diagram.PacketCapture;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.diagram.TextExport;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.Suggestions;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jgrapht.Graph;
 import org.jgrapht.graph.DefaultEdge;
@@ -156,7 +158,8 @@ final class ExportCommand implements Callable<Integer> {
             return ExitCode.OK;
         } else if (isCapture) {
             PacketCapture capture = new PacketCapture(filter);
-            byte[] content = capture.file(execute(named, capture).scenario());
+            byte[] content =
+                    capture.file(execute(named, scenario -> {}, capture).scenario());
             file.orElseThrow().write(content);
             console.report("exported " + capture.extent());
             return ExitCode.OK;
@@ -165,7 +168,7 @@ final class ExportCommand implements Callable<Integer> {
         SpaceTimeRecorder recorder = SpaceTimeRecorder.of(
                 isAnimation ? new EventFilter(Range.atLeast(0L), filter.nodes(), filter.types()) : filter,
                 named.isLive());
-        RunResult result = execute(named, recorder);
+        RunResult result = execute(named, isAnimation ? recorder::narrating : scenario -> {}, recorder);
         TextExport export = new TextExport(recorder);
         String content;
         try {
@@ -205,7 +208,7 @@ final class ExportCommand implements Callable<Integer> {
             throw new UsageException(
                     "--format overlay writes the whole overlay at the end; for another time, use --set stop.at=TIME");
         }
-        return execute(named, event -> {}).sections().stream()
+        return execute(named, scenario -> {}, event -> {}).sections().stream()
                 .filter(GraphDiagram.class::isInstance)
                 .map(section -> DiagramGraphs.alive((GraphDiagram) section))
                 .findFirst()
@@ -218,9 +221,9 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     /** Executes the run, and requires that it has the nodes and types to select. */
-    private RunResult execute(NamedRun named, TraceSink sink) throws IOException {
+    private RunResult execute(NamedRun named, Consumer<Scenario> before, TraceSink sink) throws IOException {
         Set<String> seen = new TreeSet<>();
-        NamedRun.Execution execution = named.run(sink, event -> {
+        NamedRun.Execution execution = named.prepareAndRun(before, sink, event -> {
             if (TYPED.contains(event.kind())) {
                 seen.add(MessageTypes.nameOf(event.subject()));
             }

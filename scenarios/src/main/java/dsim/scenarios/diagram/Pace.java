@@ -26,6 +26,9 @@ final class Pace {
     /** The time that a reader gets for a caption. */
     private static final double READING_MILLIS = 1400;
 
+    /** A run that would take longer is played faster. */
+    private static final double LENGTH_MILLIS_MAX = 170_000;
+
     private static final int PERIODS_MAX = 2000;
     private static final long USUAL_LATENCY_NANOS = 1_000_000;
 
@@ -75,6 +78,10 @@ final class Pace {
                     : idleMillis(time - before, captions.contains(before));
             knots.put(time, millis);
             before = time;
+        }
+        double factor = Math.min(1, LENGTH_MILLIS_MAX / millis);
+        for (Map.Entry<Long, Double> knot : knots.entrySet()) {
+            knot.setValue(factor * knot.getValue());
         }
     }
 

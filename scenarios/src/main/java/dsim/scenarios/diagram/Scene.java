@@ -2,20 +2,22 @@ package dsim.scenarios.diagram;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSortedMap;
 import dsim.actor.Address;
 import dsim.reports.print.PlainText;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.run.RunResult;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jgrapht.alg.drawing.model.Point2D;
+import org.jgrapht.alg.util.UnionFind;
 
 /** How a recorded run is played, in a page or as an animation: where its nodes stand, what is said when, and how time passes. */
 final class Scene {
@@ -26,38 +28,58 @@ final class Scene {
     /** The number of equal parts of a run in which its heartbeats are counted. */
     private static final int SLICES = 32;
 
+    /** More systems than these are not set apart. */
+    private static final int SYSTEMS_MAX = 3;
+
     final ImmutableList<String> nodes;
     final StageLayout layout;
     final List<Cut> cuts;
-
-    /** The faults, the changes of roles and the failed checks, by their time in nanoseconds. */
-    final ImmutableSortedMap<Long, String> story;
+    final Looks looks;
+    final Captions captions;
 
     /** The types of messages that are sent steadily, by their position in the recorder's names. */
     final Set<Integer> heartbeats;
 
     final Pace pace;
     private final SpaceTimeRecorder recorded;
+    private final NodeNames names;
 
-    Scene(SpaceTimeRecorder recorded, RunResult result, ImmutableList<String> allNodes) {
+    Scene(SpaceTimeRecorder recorded, RunResult result, NodeNames names) {
         this.recorded = recorded;
-        this.nodes = allNodes.subList(0, Math.min(NODES_MAX, allNodes.size()));
-        this.layout = new StageLayout(nodes, result);
+        this.names = names;
+        this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
+        this.layout = new StageLayout(nodes, systems(result), Looks.turns(recorded.appearances, names), result);
         this.cuts = Cut.of(result);
-        this.story = story(result);
+        this.looks = new Looks(recorded.appearances, names, nodes.size(), layout);
+        this.captions = new Captions(recorded, result, cuts);
         this.heartbeats = heartbeats();
-        this.pace = new Pace(flights(), story.keySet(), result.virtualNanos());
+        this.pace = new Pace(flights(), captions.listed().keySet(), result.virtualNanos());
     }
 
-    private ImmutableSortedMap<Long, String> story(RunResult result) {
-        Map<Long, String> moments = new TreeMap<>(RunReport.story(result));
-        cuts.stream()
-                .filter(cut -> cut.toNanos() < result.virtualNanos())
-                .forEach(cut -> moments.putIfAbsent(cut.toNanos(), "the network heals"));
-        result.verdicts().stream()
-                .filter(verdict -> !verdict.holds())
-                .forEach(verdict -> moments.put(verdict.atNanos(), "✗ the check '" + verdict.name() + "' fails"));
-        return ImmutableSortedMap.copyOf(moments);
+    /** The nodes in parts that share neither messages nor groups; in one part if there are many, or a node is alone. */
+    private List<List<String>> systems(RunResult result) {
+        UnionFind<Integer> connected = new UnionFind<>(
+                new LinkedHashSet<>(IntStream.range(0, nodes.size()).boxed().toList()));
+        for (Group group : result.scenario().groups()) {
+            List<Integer> members = positions(group.addresses());
+            members.forEach(member -> connected.union(members.get(0), member));
+        }
+        for (RecordedEvent event : recorded.events) {
+            if (event.kind == Kind.SEND
+                    && connected.numberOfSets() > 1
+                    && position(event.node) >= 0
+                    && position(event.peer) >= 0) {
+                connected.union(position(event.node), position(event.peer));
+            }
+        }
+        Map<Integer, List<String>> systems = new LinkedHashMap<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            systems.computeIfAbsent(connected.find(node), first -> new ArrayList<>())
+                    .add(nodes.get(node));
+        }
+        return systems.size() > SYSTEMS_MAX || systems.values().stream().anyMatch(system -> system.size() == 1)
+                ? List.of(nodes)
+                : ImmutableList.copyOf(systems.values());
     }
 
     /** If the other types say too little, there are no heartbeats, and all are shown alike. */
@@ -103,12 +125,18 @@ final class Scene {
         return flights;
     }
 
+    /** The position of the node of a {@link RecordedEvent}; -1 if it is not shown. */
+    int position(int recordedNode) {
+        int position = names.position(recordedNode);
+        return position < nodes.size() ? position : -1;
+    }
+
     /** The positions of those of some nodes that are shown. */
     List<Integer> positions(List<Address> addresses) {
         return addresses.stream()
                 .limit(NODES_MAX)
-                .map(node -> nodes.indexOf(node.host()))
-                .filter(position -> position >= 0)
+                .map(node -> names.position(node.host()))
+                .filter(position -> position >= 0 && position < nodes.size())
                 .toList();
     }
 
@@ -119,15 +147,26 @@ final class Scene {
                         "places",
                         IntStream.range(0, nodes.size())
                                 .mapToObj(layout::place)
-                                .map(at -> List.of(Math.round(1000 * at.getX()), Math.round(1000 * at.getY())))
+                                .map(Scene::json)
                                 .toList())
+                .put("width", Math.round(1000 * layout.width()))
+                .put("ring", layout.hasRing() ? json(layout.middle()) : List.of())
                 .put("links", layout.links())
+                .put("looks", looks.json())
                 .put("heartbeats", ImmutableList.copyOf(heartbeats))
                 .put("pace", pace.json())
-                .put("story", captions(story))
-                .put("narration", captions(recorded.narration))
+                .put("captions", json(captions.all))
+                .put("story", json(captions.listed()))
+                .put("stops", ImmutableList.copyOf(captions.important.keySet()))
+                .put("hasNews", !recorded.appearances.news.isEmpty())
+                .put("narration", json(recorded.narration))
                 .put("cuts", cuts.stream().map(this::json).toList())
                 .buildOrThrow();
+    }
+
+    /** In thousandths of the height. */
+    static List<Long> json(Point2D place) {
+        return List.of(Math.round(1000 * place.getX()), Math.round(1000 * place.getY()));
     }
 
     private ImmutableMap<String, Object> json(Cut cut) {
@@ -138,7 +177,7 @@ final class Scene {
                 "parts", cut.parts().stream().map(this::positions).toList());
     }
 
-    private static List<ImmutableMap<String, Object>> captions(Map<Long, String> byTime) {
+    private static List<ImmutableMap<String, Object>> json(Map<Long, String> byTime) {
         return byTime.entrySet().stream()
                 .map(each -> ImmutableMap.<String, Object>of(
                         "at", each.getKey(), "text", PlainText.escaped(each.getValue())))

@@ -70,13 +70,15 @@ public final class SpaceTimeRecorder implements TraceSink {
     /** The last sentence of each instant, by its time in nanoseconds. */
     final Map<Long, String> narration = new TreeMap<>();
 
+    final AppearanceRecorder appearances = new AppearanceRecorder();
+
     private Optional<Narrator> narrator = Optional.empty();
     private final EventFilter filter;
 
     /** The period of which nothing is left out. */
     final Range<Long> inFull;
 
-    private final boolean isLive;
+    final boolean isLive;
     private final Map<String, Integer> nodes = new HashMap<>();
     private final Map<Address, Integer> positions = new HashMap<>();
     private final Map<String, Integer> nameIds = new HashMap<>();
@@ -122,9 +124,10 @@ public final class SpaceTimeRecorder implements TraceSink {
         return of(EventFilter.ALL, true);
     }
 
-    /** Lets the algorithms of a scenario describe its events for the player. */
+    /** Lets the algorithms of a scenario describe its events and its nodes for the player. */
     public SpaceTimeRecorder narrating(Scenario scenario) {
         narrator = Optional.of(new Narrator(scenario));
+        appearances.listenTo(scenario);
         return this;
     }
 
@@ -149,7 +152,7 @@ public final class SpaceTimeRecorder implements TraceSink {
             return diagram(result);
         }
         SpaceTimeRecorder closer = new SpaceTimeRecorder(filter, around(SpaceTimeSection.focus(result)), isLive);
-        again.accept(closer);
+        again.accept(narrator.isPresent() ? closer.narrating(result.scenario()) : closer);
         return closer.diagram(result);
     }
 
@@ -183,6 +186,7 @@ public final class SpaceTimeRecorder implements TraceSink {
         if (narrator.isPresent() && narration.size() < SENTENCES_MAX) {
             narrator.get().sentence(event).ifPresent(sentence -> narration.put(event.timeNanos(), cut(sentence)));
         }
+        appearances.on(event);
         switch (event.kind()) {
             case SEND -> send(event);
             case DUPLICATE ->

@@ -7,6 +7,7 @@ import dsim.codec.ByteSink;
 import dsim.document.Numbers;
 import dsim.document.SpaceTime;
 import dsim.fault.FaultReport;
+import dsim.scenarios.run.FaultText;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -15,11 +16,9 @@ import dsim.trace.TraceEvent.Kind;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Builds the space-time diagram of a finished run from its recorded events. */
@@ -32,25 +31,13 @@ final class SpaceTimeSection {
     private final List<RecordedEvent> events;
     private final RunResult result;
 
-    /** Those of the scenario first. */
-    private final ImmutableList<String> nodes;
-
-    /** The position in {@link #nodes} of each recorded node. */
-    private final int[] places;
+    private final NodeNames nodeNames;
 
     SpaceTimeSection(SpaceTimeRecorder recorded, RunResult result) {
         this.recorded = recorded;
         this.events = recorded.events;
         this.result = result;
-        Set<String> all = new LinkedHashSet<>();
-        result.scenario().groups().forEach(group -> group.addresses().forEach(node -> all.add(node.host())));
-        all.addAll(recorded.places);
-        this.nodes = ImmutableList.copyOf(all);
-        Map<String, Integer> byName = new HashMap<>();
-        nodes.forEach(node -> byName.put(node, byName.size()));
-        this.places = recorded.places.stream()
-                .mapToInt(node -> byName.getOrDefault(node, 0))
-                .toArray();
+        this.nodeNames = new NodeNames(recorded, result.scenario());
     }
 
     SpaceTime section() {
@@ -60,7 +47,7 @@ final class SpaceTimeSection {
         return new SpaceTime(
                 "Space-time diagram",
                 caption(),
-                nodes,
+                nodeNames.all,
                 Stream.of(Kind.values())
                         .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                         .collect(ImmutableList.toImmutableList()),
@@ -74,7 +61,7 @@ final class SpaceTimeSection {
     }
 
     Scene scene() {
-        return new Scene(recorded, result, nodes);
+        return new Scene(recorded, result, nodeNames);
     }
 
     /** When the first check failed, or else the end of the run. */
@@ -121,8 +108,8 @@ final class SpaceTimeSection {
             kinds.putVarint(kind.ordinal());
             times.putVarint(event.atNanos - at);
             at = event.atNanos;
-            int step = places[event.node] - node;
-            node = places[event.node];
+            int step = nodeNames.position(event.node) - node;
+            node = nodeNames.position(event.node);
             if (kind == Kind.DELIVER || kind == Kind.DROP) {
                 links.putVarint(event.index - event.cause.index);
                 if (kind == Kind.DROP) {
@@ -132,7 +119,7 @@ final class SpaceTimeSection {
             }
             nodes.putVarint(step << 1 ^ step >> 31);
             if (kind == Kind.SEND) {
-                links.putVarint(places[event.peer]);
+                links.putVarint(nodeNames.position(event.peer));
                 names.putVarint(event.name);
                 long key = ((long) node << 40) + ((long) event.peer << 16) + event.name;
                 steps.putVarint(event.number == 0 ? 0 : event.number - numbers.getOrDefault(key, 0));
@@ -171,15 +158,13 @@ final class SpaceTimeSection {
                     Math.min(role.toNanos(), result.virtualNanos()),
                     role.state()));
         }
+        FaultText words = new FaultText(result.scenario());
         for (FaultReport.Line fault : result.ledger().lines()) {
             fault.armedAtNanos().ifPresent(from -> {
                 long lasting =
                         fault.entry().lasting().map(each -> each.toNanos()).orElse(0L);
-                spans.add(new SpaceTime.Span(
-                        "",
-                        from,
-                        Math.min(from + lasting, result.virtualNanos()),
-                        fault.entry().text()));
+                spans.add(
+                        new SpaceTime.Span("", from, Math.min(from + lasting, result.virtualNanos()), words.of(fault)));
             });
         }
         return spans.build();

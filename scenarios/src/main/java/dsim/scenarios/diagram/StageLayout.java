@@ -3,17 +3,16 @@ package dsim.scenarios.diagram;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.document.GraphDiagram;
-import dsim.document.RingDiagram;
 import dsim.reports.graph.DiagramGraphs;
 import dsim.reports.graph.GraphLayout;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jgrapht.Graph;
@@ -22,8 +21,8 @@ import org.jgrapht.alg.drawing.model.Point2D;
 import org.jgrapht.graph.DefaultEdge;
 
 /**
- * Places the nodes of a run in the unit square: servers at the left, clients at the right, and all others between them, as their
- * overlay or on a circle.
+ * Places the nodes of a run in an area of height 1: servers at the left, clients at the right, and all others between them, as their
+ * overlay, on their ring or on a circle. Systems that have nothing to do with each other stand side by side.
  */
 final class StageLayout {
 
@@ -31,79 +30,135 @@ final class StageLayout {
     private static final int OVERLAY_MAX = 350;
 
     private static final int COLUMN_MAX = 8;
-    private static final double COLUMN_WIDTH = 0.25;
+    private static final double COLUMN_WIDTH = 0.35;
+    private static final double SYSTEM_GAP = 0.3;
+
+    /** A single node of another kind stands in the centre of a circle of at least so many. */
+    private static final int AROUND_MIN = 10;
 
     private final Map<String, Point2D> places = new HashMap<>();
     private final List<List<Integer>> links = new ArrayList<>();
     private final ImmutableList<String> nodes;
     private final RunResult result;
+    private final Map<String, Double> turns;
+    private final Ring ring;
 
-    StageLayout(ImmutableList<String> nodes, RunResult result) {
+    /** The square around the ring. */
+    private Optional<Box2D> ringArea = Optional.empty();
+
+    private double width;
+
+    /**
+     * Places the nodes.
+     *
+     * @param systems the nodes, in parts that exchange no messages
+     * @param turns the last places on the ring, of nodes and of marks; empty if there is no ring
+     */
+    StageLayout(ImmutableList<String> nodes, List<List<String>> systems, Map<String, Double> turns, RunResult result) {
         this.nodes = nodes;
         this.result = result;
-        List<String> middle = new ArrayList<>(nodes);
-        boolean hasGroups = result.scenario().groups().stream().anyMatch(group -> group.size() > 2);
-        boolean hasServers = column(
-                middle, 0, group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group), List.of());
-        boolean hasClients = column(
-                middle,
-                1,
-                group -> !group.algorithm().isListening(),
-                result.scenario().workload().isEmpty() ? List.of() : List.of("client"));
-        double left = hasServers ? COLUMN_WIDTH : 0;
-        Box2D area = Box2D.of(left, 0, 1 - left - (hasClients ? COLUMN_WIDTH : 0), 1);
-        circle(inRingOrder(middle), area);
-        Iterables.filter(result.sections(), GraphDiagram.class).forEach(overlay -> overlay(overlay, area));
+        this.turns = turns;
+        this.ring = new Ring(
+                nodes.stream().filter(turns::containsKey).map(turns::get).toList());
+        List<GraphDiagram> overlays = ImmutableList.copyOf(Iterables.filter(result.sections(), GraphDiagram.class));
+        if (turns.isEmpty() && overlays.isEmpty()) {
+            systems.forEach(this::add);
+        } else {
+            Box2D area = add(nodes);
+            overlays.forEach(overlay -> overlay(overlay, area));
+        }
     }
 
-    /** A single node that runs something that no other node runs, such as a registry. */
+    /** Adds a system at the right, and returns the square between its columns. */
+    private Box2D add(List<String> system) {
+        List<String> middle = new ArrayList<>(system);
+        boolean hasGroups = result.scenario().groups().stream().anyMatch(group -> group.size() > 2);
+        width += width > 0 ? SYSTEM_GAP : 0;
+        List<String> servers =
+                apart(middle, namesOf(group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group)));
+        column(servers, width);
+        width += servers.isEmpty() ? 0 : COLUMN_WIDTH;
+        Set<String> others = namesOf(group -> !group.algorithm().isListening());
+        if (!result.scenario().workload().isEmpty()) {
+            others.add("client");
+        }
+        if (!turns.isEmpty()) {
+            middle.stream().filter(node -> !turns.containsKey(node)).forEach(others::add);
+        }
+        List<String> clients = apart(middle, others);
+        Box2D area = Box2D.of(width, 0, 1, 1);
+        if (turns.isEmpty()) {
+            centre(middle, area);
+            circle(middle, area, !servers.isEmpty());
+        } else {
+            ringArea = Optional.of(area);
+            circle(middle, area, false);
+            middle.stream()
+                    .filter(turns::containsKey)
+                    .forEach(node -> places.put(node, onRing(turns.getOrDefault(node, 0.0))));
+        }
+        width += 1 + (clients.isEmpty() ? 0 : COLUMN_WIDTH);
+        column(clients, width);
+        return area;
+    }
+
+    /** A single node that runs a program that no other node runs, such as a registry. */
     private boolean isLoneProgram(Group group) {
         return group.count().isEmpty()
                 && result.scenario().groups().stream()
                         .filter(other -> other.algorithm().equals(group.algorithm()))
                         .allMatch(other -> other.equals(group)
-                                || !other.program()
-                                        .config()
-                                        .equals(group.program().config()));
+                                || group.runsPrograms()
+                                        && !other.program()
+                                                .config()
+                                                .equals(group.program().config()));
     }
 
-    /** Moves the nodes of some groups, and others by name, from the middle to a side, unless they are many or all. */
-    private boolean column(List<String> middle, double x, Predicate<Group> isApart, List<String> others) {
-        Set<String> apart = new HashSet<>(others);
+    private Set<String> namesOf(Predicate<Group> isWanted) {
+        Set<String> names = new HashSet<>();
         result.scenario().groups().stream()
-                .filter(group -> group.size() <= COLUMN_MAX && isApart.test(group))
-                .forEach(group -> group.addresses().forEach(node -> apart.add(node.host())));
-        List<String> column = middle.stream().filter(apart::contains).toList();
-        if (column.isEmpty() || column.size() == middle.size() || column.size() > COLUMN_MAX) {
-            return false;
+                .filter(group -> group.size() <= COLUMN_MAX && isWanted.test(group))
+                .forEach(group -> group.addresses().forEach(node -> names.add(node.host())));
+        return names;
+    }
+
+    /** Takes nodes out of the middle, unless they are many, or the middle would be empty. */
+    private List<String> apart(List<String> middle, Set<String> wanted) {
+        List<String> column = middle.stream().filter(wanted::contains).toList();
+        if (column.size() == middle.size() && turns.isEmpty() || column.size() > COLUMN_MAX) {
+            return List.of();
         }
+        middle.removeAll(column);
+        return column;
+    }
+
+    private void column(List<String> column, double x) {
         for (int i = 0; i < column.size(); i++) {
             places.put(column.get(i), Point2D.of(x, (i + 0.5) / column.size()));
         }
-        middle.removeAll(column);
-        return true;
     }
 
-    /** A ring without a title names all nodes of the run that were ever on it. */
-    private List<String> inRingOrder(List<String> middle) {
-        Map<String, Double> turns = new HashMap<>();
-        for (RingDiagram ring : Iterables.filter(result.sections(), RingDiagram.class)) {
-            ring.nodes().forEach(node -> turns.put(node.label(), node.turn()));
+    private void centre(List<String> middle, Box2D area) {
+        Set<String> single = namesOf(group -> group.count().isEmpty());
+        List<String> hubs = middle.stream().filter(single::contains).toList();
+        if (hubs.size() == 1 && middle.size() > AROUND_MIN) {
+            places.put(hubs.get(0), Point2D.of(area.getMinX() + 0.5, 0.5));
+            middle.removeAll(hubs);
         }
-        return ImmutableList.sortedCopyOf(Comparator.comparingDouble(node -> turns.getOrDefault(node, 1.0)), middle);
     }
 
     /** Clockwise from the top. One or two nodes stand side by side with the others. */
-    private void circle(List<String> members, Box2D area) {
-        double first = members.size() == 1 ? (area.getMinX() > 0 ? 0.25 : 0.75) : members.size() == 2 ? 0.75 : 0;
+    private void circle(List<String> members, Box2D area, boolean hasServers) {
+        double first =
+                members.size() == 1 ? (hasServers ? 0.25 : 0.75) : members.size() == 2 ? (hasServers ? 0 : 0.75) : 0;
         for (int i = 0; i < members.size(); i++) {
-            double angle = 2 * Math.PI * (first + (double) i / members.size());
-            places.put(
-                    members.get(i),
-                    Point2D.of(
-                            area.getMinX() + area.getWidth() * (1 + StrictMath.sin(angle)) / 2,
-                            (1 - StrictMath.cos(angle)) / 2));
+            places.put(members.get(i), onCircle(area, first + (double) i / members.size()));
         }
+    }
+
+    private static Point2D onCircle(Box2D area, double turn) {
+        double angle = 2 * Math.PI * turn;
+        return Point2D.of(area.getMinX() + (1 + StrictMath.sin(angle)) / 2, (1 - StrictMath.cos(angle)) / 2);
     }
 
     private void overlay(GraphDiagram overlay, Box2D area) {
@@ -121,8 +176,25 @@ final class StageLayout {
         }
     }
 
+    double width() {
+        return width;
+    }
+
     Point2D place(int node) {
         return places.getOrDefault(nodes.get(node), Point2D.of(0, 0));
+    }
+
+    boolean hasRing() {
+        return ringArea.isPresent();
+    }
+
+    /** The centre of the ring, whose diameter is 1; without a ring, that of the whole area. */
+    Point2D middle() {
+        return Point2D.of(ringArea.map(area -> area.getMinX() + 0.5).orElse(width / 2), 0.5);
+    }
+
+    Point2D onRing(double turn) {
+        return onCircle(ringArea.orElseThrow(), ring.drawn(turn));
     }
 
     /** The links of the overlay at the end of the run, as pairs of positions. */

@@ -81,6 +81,15 @@ public record LiveReplayRun(
         return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run();
     }
 
+    /**
+     * The scenario of a recording.
+     *
+     * @throws BrokenRecordException if it is invalid
+     */
+    public static Scenario scenario(Recording recording, AlgorithmRegistry registry) throws BrokenRecordException {
+        return Replayer.scenario(recording, registry, Replayer.known(recording.addresses()));
+    }
+
     /** Replays one recording. */
     private static final class Replayer {
 

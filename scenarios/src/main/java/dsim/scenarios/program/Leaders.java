@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The role {@code leader} among programs, and among the actors that elect with them. Identities are texts that are compared by
@@ -148,6 +149,19 @@ final class Leaders implements RoleTracker {
     @Override
     public ImmutableList<Address> holders() {
         return ImmutableList.copyOf(leadingSinceNanos.keySet());
+    }
+
+    /** Whom a node follows, which may be {@link WatchRule#NONE} or {@link WatchRule#OTHER}; empty if it leads or takes no part. */
+    Optional<String> followedBy(Address node) {
+        return Optional.ofNullable(accepted.get(node)).filter(leader -> !isSelf(leader, node));
+    }
+
+    /** The node with an identity or a name, if that is known. */
+    Optional<Address> nodeOf(String id) {
+        return Stream.concat(ids.keySet().stream(), accepted.keySet().stream())
+                .filter(node -> names(id, node))
+                .findFirst()
+                .or(() -> Optional.ofNullable(formerNames.get(id)));
     }
 
     /** Since when two nodes lead. */

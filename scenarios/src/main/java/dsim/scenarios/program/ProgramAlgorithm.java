@@ -91,6 +91,7 @@ public final class ProgramAlgorithm {
                             MetricDefinition.Unit.COUNT,
                             "election messages by type; those to dead nodes separately",
                             () -> new ElectionMessages(GroupMessage.COUNTED, ImmutableMap.of()))
+                    .appearances(ProgramAppearances::new)
                     .narrator(new Sentences()
                             .on(ProgramObservation.Printed.class, (node, printed) -> node + ": " + printed.line())
                             .on(

@@ -79,4 +79,12 @@ public sealed interface ProgramObservation extends Observation {
             return "leader: " + leader;
         }
     }
+
+    /** The label of a node in the player. */
+    record Shows(String text) implements ProgramObservation {
+        @Override
+        public String toString() {
+            return "show: " + text;
+        }
+    }
 }

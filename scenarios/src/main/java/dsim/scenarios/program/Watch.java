@@ -121,6 +121,7 @@ public final class Watch {
         String op = details.getOrDefault(WatchRule.Key.OP, "");
         return switch (fact) {
             case ID -> Optional.of(new ProgramObservation.HasId(value));
+            case SHOW -> Optional.of(new ProgramObservation.Shows(value));
             case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
             case DECIDE -> {
                 Property.Decided decision = new Property.Decided(key, value, line);

@@ -66,6 +66,7 @@ public record WatchRule(
         ACQUIRE("the lock that the node has acquired"),
         BEGIN("the operation that begins: put or get"),
         END("an operation ends; the value that a get has read, or none"),
+        SHOW("the label of the node in the player, such as 'term $1'"),
         KEY("what a decision or an operation is about", DECIDE, BEGIN),
         VALUE("the value that a put writes", BEGIN),
         OP(

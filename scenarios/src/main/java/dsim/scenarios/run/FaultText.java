@@ -31,7 +31,7 @@ public final class FaultText {
     }
 
     /** What a fault has done, such as {@code p7 crashes for 3 s}. */
-    String of(FaultReport.Line line) {
+    public String of(FaultReport.Line line) {
         return (line.affected() == 0 ? "planned, but without effect: " : "") + phrase(line);
     }
 

@@ -225,6 +225,11 @@ public final class RunReport {
         return new RunStory(result).moments();
     }
 
+    /** All changes of the roles in words, however short, by their time in nanoseconds. */
+    public static ImmutableSortedMap<Long, String> roleChanges(RunResult result) {
+        return new RunStory(result).roleChanges();
+    }
+
     private static boolean isTopology(Section section) {
         return section instanceof RingDiagram || section instanceof GraphDiagram;
     }

@@ -68,6 +68,12 @@ final class RunStory {
         return ImmutableSortedMap.copyOf(moments);
     }
 
+    ImmutableSortedMap<Long, String> roleChanges() {
+        NavigableMap<Long, String> changes = new TreeMap<>();
+        result.roles().forEach(change -> changes.merge(change.atNanos(), state(change), RunStory::both));
+        return ImmutableSortedMap.copyOf(changes);
+    }
+
     /** The time of the first fault. */
     OptionalLong firstFaultNanos() {
         return faults.keySet().stream().mapToLong(Long::longValue).min();

@@ -39,6 +39,17 @@ class AnimationTest {
         assertEquals(0, svg.getElementsByTagName("script").getLength());
     }
 
+    /** The path is that of figure 4 in the paper of Stoica et al. */
+    @Test
+    void drawsWhatTheNodesKnow() {
+        Shell shell = Shell.in(directory);
+
+        shell.run("export", "chord-paper-ring", "--format", "animation")
+                .assertSays(ExitCode.OK, ">id 42<", ">key 54<", "goes n2 → n7 → n9 → n10<");
+        shell.run("export", "raft-leader-crash", "--format", "animation", "--from", "12s", "--to", "13s")
+                .assertSays(ExitCode.OK, ">leader, term 3<", ">t3<");
+    }
+
     @Test
     void refusesTooManyMessages() {
         Shell.in(directory)

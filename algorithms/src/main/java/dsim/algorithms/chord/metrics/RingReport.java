@@ -39,9 +39,6 @@ public final class RingReport implements ReportObserver {
     private final BigDecimal circle;
     private final RingView ring = new RingView();
 
-    /** Of all nodes that were ever members, by their names. */
-    private final Map<String, BigInteger> identifiers = new TreeMap<>();
-
     private final Map<Peer, ImmutableList<Peer>> fingers = new HashMap<>();
 
     /** The last lookup of each length. */
@@ -59,9 +56,7 @@ public final class RingReport implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         ring.on(event);
-        if (event.subject() instanceof Linked linked) {
-            identifiers.put(event.node().host(), linked.self().id());
-        } else if (event.subject() instanceof Fingers changed) {
+        if (event.subject() instanceof Fingers changed) {
             fingers.put(changed.self(), changed.fingers());
         } else if (event.subject() instanceof LookedUp lookup && lookup.owner().isPresent()) {
             lookups.put(lookup.path().size(), lookup);
@@ -83,7 +78,7 @@ public final class RingReport implements ReportObserver {
                         .distinct()
                         .toList();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(diagram(members, named, lookup), table(named), order());
+        sections.add(diagram(members, named, lookup), table(named));
         lookup.ifPresent(shown -> sections.add(Facts.of(
                 "lookup",
                 "A lookup",
@@ -152,14 +147,6 @@ public final class RingReport implements ReportObserver {
                         .map(members::indexOf)
                         .collect(ImmutableList.toImmutableList()),
                 "way of a lookup");
-    }
-
-    /** Without a title it is not drawn; the player places its nodes by it. */
-    private RingDiagram order() {
-        ImmutableList<Node> nodes = identifiers.entrySet().stream()
-                .map(member -> new Node(member.getKey(), turn(member.getValue()), true))
-                .collect(ImmutableList.toImmutableList());
-        return new RingDiagram("", "", nodes, ImmutableList.of(), "", ImmutableList.of(), "");
     }
 
     private double turn(BigInteger id) {

@@ -2,6 +2,7 @@ package dsim.algorithms.torrent.client;
 
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.LiveMode;
+import dsim.algorithms.torrent.metrics.TransferAppearances;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.swarm.SwarmPeer;
@@ -33,6 +34,7 @@ public final class TorrentClient {
                 .transport(config -> new TorrentTransport(config.torrent().tracker()))
                 .deadlines(any -> DEADLINES)
                 .narrator(TransferNarration::new)
+                .appearances(run -> TransferAppearances.ofSwarm(run.nodes()))
                 .live(
                         "torrent-fetch",
                         "downloads the files of a torrent from BitTorrent clients",

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A run named on the command line: a scenario, the record of a run, or the recording of a live run.
@@ -32,7 +33,7 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
 
     /** Executes a run. */
     interface Runner {
-        Execution run(TraceSink... sinks) throws BrokenRecordException, IOException;
+        Execution run(Consumer<Scenario> before, TraceSink... sinks) throws BrokenRecordException, IOException;
     }
 
     /**
@@ -52,7 +53,9 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
             throw new UsageException("'" + name + "' is a record: its seed and values cannot be changed");
         }
         return new NamedRun(
-                name, isLive, isLive ? sinks -> replay(console, file, sinks) : ofRecord(console, name, consent));
+                name,
+                isLive,
+                isLive ? (before, sinks) -> replay(console, file, before, sinks) : ofRecord(console, name, consent));
     }
 
     private static NamedRun ofScenario(
@@ -61,12 +64,16 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
         if (scenario.hasPrograms() && !name.matches(".*\\.ya?ml")) {
             consent.require(name); // the user may take it for a record
         }
-        return new NamedRun(name, false, sinks -> new Execution(ScenarioRun.of(scenario, sinks), Optional.empty()));
+        return new NamedRun(name, false, (before, sinks) -> {
+            before.accept(scenario);
+            return new Execution(ScenarioRun.of(scenario, sinks), Optional.empty());
+        });
     }
 
     private static Runner ofRecord(Console console, String name, ProgramConsent consent) {
-        return sinks -> {
+        return (before, sinks) -> {
             RecordedRun recorded = RecordedRun.read(console, Path.of(name), consent);
+            before.accept(recorded.scenario());
             RunResult again = ScenarioRun.of(recorded.scenario(), sinks);
             if (again.digest().equals(recorded.record().digest())) {
                 return new Execution(again, Optional.empty());
@@ -77,8 +84,9 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
         };
     }
 
-    private static Execution replay(Console console, Path file, TraceSink... sinks)
+    private static Execution replay(Console console, Path file, Consumer<Scenario> before, TraceSink... sinks)
             throws BrokenRecordException, IOException {
+        before.accept(RecordingReplay.scenario(console, file));
         LiveReplayRun replay = RecordingReplay.run(console, file, sinks);
         if (replay.isModified()) {
             throw new BrokenRecordException("the record was modified, and the run differs from it");
@@ -92,8 +100,13 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
      * @throws UsageException if its record is invalid
      */
     public Execution run(TraceSink... sinks) throws IOException {
+        return prepareAndRun(scenario -> {}, sinks);
+    }
+
+    /** As {@link #run}, for sinks that have to know the scenario before its first event. */
+    public Execution prepareAndRun(Consumer<Scenario> before, TraceSink... sinks) throws IOException {
         try {
-            return runner.run(sinks);
+            return runner.run(before, sinks);
         } catch (BrokenRecordException e) {
             throw new UsageException("'" + name + "' cannot be used: " + e.getMessage());
         }

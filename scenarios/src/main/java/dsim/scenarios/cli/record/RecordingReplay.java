@@ -14,6 +14,7 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.Recording;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunStoppedException;
@@ -64,6 +65,10 @@ public final class RecordingReplay {
         }
     }
 
+    static Scenario scenario(Console console, Path file) throws BrokenRecordException, IOException {
+        return LiveReplayRun.scenario(header(console, file), console.algorithms());
+    }
+
     /** Adds what the live command showed: its failure, its own report, or its sections. */
     private void addResult(RunReport report, LiveObserver observer, Interruption interruption) {
         try (Percent percent = new Percent(console, "percent", 100)) {
@@ -92,7 +97,7 @@ public final class RecordingReplay {
         try (Interruption interruption = new Interruption(console)) {
             long begun = console.clock().read();
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
-            TraceSink drawn = files.hasPage() ? diagram : event -> {};
+            TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
             LiveObserver observer = RecordedMode.of(console, header(console, file))
                     .flatMap(mode -> mode.observer(console))
                     .orElse(event -> {});

@@ -1,0 +1,139 @@
+package dsim.algorithms.arbitrage;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
+import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
+import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
+import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.pricefeed.Currency;
+import dsim.algorithms.pricefeed.FeedMessage;
+import dsim.algorithms.pricefeed.Quote;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Shows the quoted currencies on a ring with the latest profitable cycle, and how many cycles each detector has found. */
+final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    /** Further currencies are shown only if a cycle has them. */
+    private static final int QUOTED_MAX = 16;
+
+    private static final Address CYCLE = Address.of("(cycle)", 0);
+    private static final String PROFITABLE = "in the latest cycle, while it is profitable";
+
+    private final SortedSet<Currency> currencies = new TreeSet<>();
+    private final Map<Address, Integer> found = new HashMap<>();
+
+    private Optional<Cycle> latest = Optional.empty();
+
+    /** The detector that has found the latest cycle, as long as that is profitable. */
+    private Optional<Address> finder = Optional.empty();
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        Address node = event.node();
+        Object subject = event.subject();
+        if (event.kind() == TraceEvent.Kind.DELIVER && subject instanceof FeedMessage.Quotes message) {
+            return learn(message.quotes()) ? ImmutableMap.copyOf(ring()) : ImmutableMap.of();
+        } else if (subject instanceof CycleFound cycle) {
+            boolean isNew = finder.isEmpty() || !isLatest(cycle.cycle());
+            found.merge(node, 1, Integer::sum);
+            currencies.addAll(cycle.cycle().currencies());
+            latest = Optional.of(cycle.cycle());
+            finder = Optional.of(node);
+            Map<Address, Appearance> changed = ring();
+            changed.put(
+                    node,
+                    detector(node, "")
+                            .news(
+                                    isNew
+                                            ? node.host() + " finds "
+                                                    + cycle.cycle().route() + ", " + profit(cycle.cycle())
+                                            : ""));
+            return ImmutableMap.copyOf(changed);
+        } else if (subject instanceof CycleRepriced cycle && isFinder(node) && isLatest(cycle.cycle())) {
+            latest = Optional.of(cycle.cycle());
+            return ImmutableMap.copyOf(ring());
+        } else if (isFinder(node)
+                && (event.kind() == TraceEvent.Kind.CRASH
+                        || subject instanceof CycleEnded ended && isLatest(ended.cycle()))) {
+            finder = Optional.empty();
+            return ImmutableMap.copyOf(ring());
+        } else if (subject instanceof QuotesReceived quotes && quotes.inForce() + quotes.stale() > 0) {
+            return ImmutableMap.of(
+                    node,
+                    quotes.inForce() > 0
+                            ? detector(node, "")
+                            : detector(node, ", old quotes").wrong("its latest quotes had all expired"));
+        } else if (subject instanceof FeedSilent) {
+            return ImmutableMap.of(
+                    node,
+                    detector(node, ", no quotes").wrong("receives no quotes").news(node.host() + " misses the quotes"));
+        } else if (subject instanceof FeedResumed) {
+            return ImmutableMap.of(node, detector(node, "").news(node.host() + " receives quotes again"));
+        }
+        return ImmutableMap.of();
+    }
+
+    /** Returns whether a currency is new. */
+    private boolean learn(List<Quote> quotes) {
+        int known = currencies.size();
+        for (Quote quote : quotes) {
+            if (currencies.size() < QUOTED_MAX) {
+                currencies.add(quote.base());
+                currencies.add(quote.in());
+            }
+        }
+        return currencies.size() > known;
+    }
+
+    private boolean isFinder(Address node) {
+        return finder.equals(Optional.of(node));
+    }
+
+    private boolean isLatest(Cycle cycle) {
+        return latest.map(Cycle::currencies).equals(Optional.of(cycle.currencies()));
+    }
+
+    private Appearance detector(Address node, String problem) {
+        return Appearance.of(Numbers.counted(found.getOrDefault(node, 0), "cycle") + problem);
+    }
+
+    private Map<Address, Appearance> ring() {
+        Map<Address, Appearance> ring = new LinkedHashMap<>();
+        List<Currency> route = new ArrayList<>(latest.map(Cycle::currencies).orElse(ImmutableList.of()));
+        for (Currency currency : currencies) {
+            Appearance mark = Appearance.of(currency.toString()).turn((double) ring.size() / currencies.size());
+            ring.put(mark(currency), finder.isPresent() && route.contains(currency) ? mark.group(PROFITABLE) : mark);
+        }
+        latest.ifPresent(cycle -> {
+            route.add(route.get(0));
+            Appearance path = Appearance.of(profit(cycle) + (finder.isPresent() ? "" : ", over"))
+                    .path(Lists.transform(route, ArbitrageAppearances::mark));
+            ring.put(CYCLE, finder.isPresent() ? path.group(PROFITABLE) : path);
+        });
+        return ring;
+    }
+
+    private static Address mark(Currency currency) {
+        return Address.of("(" + currency + ")", 0);
+    }
+
+    private static String profit(Cycle cycle) {
+        return "+" + Numbers.significant(100 * cycle.profit(), 3) + " %";
+    }
+}

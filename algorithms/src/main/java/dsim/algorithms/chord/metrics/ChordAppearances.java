@@ -1,0 +1,170 @@
+package dsim.algorithms.chord.metrics;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithms.chord.protocol.ChordObservation.Left;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.IdSpace;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.trace.TraceEvent;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Shows the members on their ring with their successors, and the latest lookup. Further members of a node are marks. */
+public final class ChordAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    private static final Address KEY = Address.of("(key)", 0);
+    private static final int FEW = 30;
+    private static final int DIGITS_AMONG_FEW = 4;
+
+    private final double circle;
+    private final Set<Address> nodes;
+    private final boolean hasVirtualMembers;
+    private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
+
+    /** The member that is drawn as its node. */
+    private final Map<Address, BigInteger> first = new HashMap<>();
+
+    /** The members in other processes, of which only the identifiers are known. */
+    private final Set<Peer> elsewhere = new HashSet<>();
+
+    /**
+     * The appearances of a run.
+     *
+     * @param hasVirtualMembers whether a node may have several members
+     */
+    public ChordAppearances(IdSpace space, List<Address> nodes, boolean hasVirtualMembers) {
+        this.circle = BigInteger.ONE.shiftLeft(space.bits()).doubleValue();
+        this.nodes = new HashSet<>(nodes);
+        this.hasVirtualMembers = hasVirtualMembers;
+    }
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        if (event.kind() != TraceEvent.Kind.OBSERVATION && event.kind() != TraceEvent.Kind.CRASH) {
+            return ImmutableMap.of();
+        }
+        Map<Address, Appearance> changed = new LinkedHashMap<>();
+        if (event.subject() instanceof Linked linked) {
+            linked.successors().forEach(peer -> meet(peer, changed));
+            linked.predecessor().ifPresent(peer -> meet(peer, changed));
+            Linked before = members.put(linked.self().id(), linked);
+            Optional<Peer> next = successor(linked);
+            boolean isNews = event.timeNanos() > 0
+                    && (before == null || !successor(before).equals(next));
+            changed.put(
+                    place(linked.self()),
+                    of(linked)
+                            .news(
+                                    isNews
+                                            ? next.map(peer -> name(linked.self()) + " takes " + name(peer)
+                                                            + " as its successor")
+                                                    .orElse("")
+                                            : ""));
+            showMemberBefore(linked.self().id(), changed);
+        } else if (event.subject() instanceof Left left) {
+            remove(left.self(), changed);
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            members.values().stream()
+                    .map(Linked::self)
+                    .filter(member -> member.address().equals(event.node()))
+                    .toList()
+                    .forEach(member -> remove(member, changed));
+        } else if (event.subject() instanceof LookedUp lookup) {
+            showLookup(lookup, changed);
+        }
+        return ImmutableMap.copyOf(changed);
+    }
+
+    private void meet(Peer peer, Map<Address, Appearance> changed) {
+        if (!nodes.contains(peer.address()) && elsewhere.add(peer)) {
+            changed.put(place(peer), onRing(peer));
+        }
+    }
+
+    private void remove(Peer member, Map<Address, Appearance> changed) {
+        members.remove(member.id());
+        changed.put(place(member), onRing(member).group("is no longer a member"));
+        showMemberBefore(member.id(), changed);
+    }
+
+    /** Whether its successor is right depends on the members that follow it. */
+    private void showMemberBefore(BigInteger id, Map<Address, Appearance> changed) {
+        Optional.ofNullable(members.lowerKey(id) == null ? members.lastEntry() : members.lowerEntry(id))
+                .map(Map.Entry::getValue)
+                .ifPresent(before -> changed.putIfAbsent(place(before.self()), of(before)));
+    }
+
+    private Appearance of(Linked member) {
+        Appearance appearance = onRing(member.self());
+        Optional<Peer> successor = successor(member);
+        if (successor.isEmpty()) {
+            return appearance.wrong("has no successor");
+        }
+        BigInteger higher = members.higherKey(member.self().id());
+        boolean isRight =
+                !elsewhere.isEmpty() || successor.get().id().equals(higher == null ? members.firstKey() : higher);
+        appearance = appearance.pointer(place(successor.get()));
+        return isRight ? appearance : appearance.wrong("its successor is not the next live member");
+    }
+
+    private void showLookup(LookedUp lookup, Map<Address, Appearance> changed) {
+        List<Peer> route = new ArrayList<>(List.of(lookup.self()));
+        route.addAll(lookup.path());
+        lookup.owner()
+                .filter(owner -> !owner.equals(route.get(route.size() - 1)))
+                .ifPresent(route::add);
+        route.forEach(peer -> meet(peer, changed));
+        String key = "key " + Peer.text(lookup.id());
+        Appearance mark = Appearance.of("key " + label(lookup.id()))
+                .turn(lookup.id().doubleValue() / circle)
+                .path(route.stream().map(this::place).toList())
+                .news("the lookup of " + key + " goes "
+                        + route.stream().map(ChordAppearances::name).collect(Collectors.joining(" → "))
+                        + (lookup.owner().isPresent() ? "" : " and fails"));
+        changed.put(
+                KEY,
+                lookup.owner().isPresent()
+                        ? mark.group("the latest lookup")
+                        : mark.wrong("the latest lookup has failed"));
+    }
+
+    private static Optional<Peer> successor(Linked member) {
+        return member.successors().stream().findFirst();
+    }
+
+    private Appearance onRing(Peer member) {
+        boolean isNode = place(member).equals(member.address());
+        return Appearance.of((isNode ? "id " : name(member) + ": ") + label(member.id()))
+                .turn(member.id().doubleValue() / circle);
+    }
+
+    private String label(BigInteger id) {
+        String text = Peer.text(id);
+        return text.endsWith("…") && nodes.size() <= FEW ? text.substring(0, DIGITS_AMONG_FEW) + "…" : text;
+    }
+
+    private Address place(Peer member) {
+        return !hasVirtualMembers
+                        || first.computeIfAbsent(member.address(), node -> member.id())
+                                .equals(member.id())
+                ? member.address()
+                : Address.of("(" + member.id() + ")", 0);
+    }
+
+    private static String name(Peer member) {
+        return member.address().name();
+    }
+}

@@ -1,0 +1,77 @@
+package dsim.algorithms.torrent.metrics;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithms.torrent.protocol.TransferObservation;
+import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
+import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
+import dsim.algorithms.torrent.protocol.TransferObservation.Left;
+import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Fills each node with its share of the file, and names seeds and free riders. */
+public final class TransferAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    private final Set<Address> nodes;
+    private final boolean isSwarm;
+    private final Map<Address, Joined> joined = new HashMap<>();
+    private final Map<Address, Integer> pieces = new HashMap<>();
+
+    private TransferAppearances(List<Address> nodes, boolean isSwarm) {
+        this.nodes = new HashSet<>(nodes);
+        this.isSwarm = isSwarm;
+    }
+
+    public static TransferAppearances ofSwarm(List<Address> peers) {
+        return new TransferAppearances(peers, true);
+    }
+
+    public static TransferAppearances ofServer(List<Address> serverAndClients) {
+        return new TransferAppearances(serverAndClients, false);
+    }
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        Address node = event.node();
+        if (!(event.subject() instanceof TransferObservation observation) || !nodes.contains(node)) {
+            return ImmutableMap.of();
+        } else if (observation instanceof Joined start) {
+            joined.put(node, start);
+            pieces.put(node, start.pieces());
+        } else if (observation instanceof PieceCompleted) {
+            pieces.merge(node, 1, Integer::sum);
+        } else if (observation instanceof Left) {
+            return ImmutableMap.of(node, Appearance.of("left").news(node.host() + " leaves"));
+        }
+        Joined start = joined.get(node);
+        if (start == null) {
+            return ImmutableMap.of();
+        }
+        Appearance now = of(start, pieces.getOrDefault(node, 0));
+        return ImmutableMap.of(
+                node, observation instanceof Completed ? now.news(node.host() + " has the whole file") : now);
+    }
+
+    private Appearance of(Joined start, int has) {
+        int all = start.pieces() + start.missing();
+        double share = all == 0 ? 1 : (double) has / all;
+        String percent = (all == 0 ? 100 : 100L * has / all) + " %";
+        if (isSwarm && start.isFreeRider()) {
+            return Appearance.of("free rider " + percent)
+                    .group("free rider: uploads nothing")
+                    .share(share);
+        } else if (has < all) {
+            return Appearance.of(percent).group("is downloading").share(share);
+        }
+        return Appearance.of(isSwarm ? "seed" : start.missing() == 0 ? "server" : percent)
+                .group("has the whole file")
+                .share(1);
+    }
+}

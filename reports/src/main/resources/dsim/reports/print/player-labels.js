@@ -1,0 +1,103 @@
+/** Among more nodes than these, only those in rare states have labels and arrows. */
+const NAMED_MAX = 60;
+
+const MARK_RADIUS = 5;
+
+/**
+ * Finds room for the labels of a stage: beside their nodes, away from a centre if possible, and clear of nodes and earlier labels.
+ *
+ * @param discs the nodes, each with its point
+ */
+function createLabelRoom(discs, radius, width, height) {
+  const LINE = 14, DIRECTIONS = [[0, -1], [0, 1], [1, 0], [-1, 0], [0.7, -0.7], [-0.7, -0.7], [0.7, 0.7], [-0.7, 0.7]];
+  const taken = [];
+
+  const overlaps = (a, b) => Math.abs(a.x - b.x) < a.half + b.half + 3 && Math.abs(a.y - b.y) < a.high + b.high;
+  const touches = (box, [x, y]) =>
+    Math.hypot(Math.max(0, Math.abs(x - box.x) - box.half), Math.max(0, Math.abs(y - box.y) - box.high + 1)) < radius;
+
+  /** The middle of the first line of a label, or nothing if there is no room. */
+  return function place(lines, [x, y], distance, [centreX, centreY]) {
+    const half = Math.max(...lines.map(line => measure(line.text) * (line.isBold ? 1.12 : 1))) / 2, high = lines.length * LINE / 2;
+    const outwards = ([dx, dy]) => dx * (x - centreX) + dy * (y - centreY);
+    for (const [dx, dy] of [...DIRECTIONS].sort((a, b) => outwards(b) - outwards(a))) {
+      const box = {half, high, y: y + dy * distance + Math.sign(dy) * high,
+        x: Math.max(half + 1, Math.min(width - half - 1, x + dx * distance + Math.sign(dx) * half))};
+      if (box.y >= high && box.y <= height - high && !taken.some(other => overlaps(box, other))
+          && !discs.some(disc => touches(box, disc.point))) {
+        taken.push(box);
+        return [box.x, box.y - high + LINE - 3, LINE];
+      }
+    }
+  };
+}
+
+/**
+ * Writes the names and labels of a moment. Where room is short, rare states come first, and names shrink to their numbers.
+ *
+ * @param write draws a text around a point
+ */
+function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour, selected}, write) {
+  const FEW = 10, BOLD = 'bold ' + FONT;
+  const place = createLabelRoom(nodes, radius, geometry.width, geometry.height);
+  const middle = geometry.ring.centre ?? [geometry.width / 2, geometry.height / 2];
+  const fits = text => radius > 7.5 && measure(text) < 2 * radius + (radius < 13 ? 1 : 4);
+  const familyOf = node => node.name.replace(/\d+$/, ''), stateOf = node => `${node.outage} ${node.roles.length} ${node.look.group}`;
+  const families = groupBy(nodes, familyOf), states = groupBy(nodes, stateOf);
+  const parts = partition?.parts.map(members => members.map(i => nodes[i]));
+  const onPaths = new Set([...nodes, ...marks].flatMap(thing => thing.look.path ?? []).map(stop => nodes[stop]));
+  const rank = node => node === nodes[selected] ? -1 : onPaths.has(node) ? 0 : states.get(stateOf(node)).length;
+
+  /** Of a large family, only the first node has its whole name, unless all names fit. */
+  const isNumbered = node => families.get(familyOf(node)).length > (nodes.length > 2 * FEW ? 3 : FEW)
+      && !fits(families.get(familyOf(node)).at(-1).name);
+  const nameInside = node => [isNumbered(node) ? node.name.slice(familyOf(node).length) : node.name].find(fits) ?? '';
+  const needsName = (node, inside) => inside !== node.name
+      && (!isNumbered(node) || rank(node) <= 0 || !inside && rank(node) < FEW || families.get(familyOf(node))[0] === node);
+
+  /** Labels point away from the middle of their part of a partition, or of their large family. */
+  function centreOf(node) {
+    const around = parts?.find(members => members.includes(node)) ?? families.get(familyOf(node));
+    return around.length < (parts ? 2 : FEW) || geometry.ring && !parts ? middle
+        : [0, 1].map(axis => around.reduce((sum, member) => sum + member.point[axis], 0) / around.length);
+  }
+
+  /** A role or a name that the label has is not repeated. */
+  function linesOf({name, look, outage, roles, isStarted}, hasName) {
+    const state = [outage, ...roles.map(role => role.label).filter(role => !look.label.includes(role))].filter(Boolean).join(', ');
+    const ofRole = roles.length ? colour.series[roles[0].look] : undefined;
+    return [{text: hasName ? name : '', style: isStarted ? colour.ink : colour.faint},
+      {text: state, style: outage ? colour.series[1] : ofRole, isBold: true},
+      {text: look.label === name ? '' : (look.isWrong && look.label ? '✗ ' : '') + look.label,
+        style: tintOf(look, colour) ?? ofRole ?? colour.ink, isBold: look.isWrong || roles.length > 0}].filter(line => line.text);
+  }
+
+  /** Returns whether there was room. */
+  function label(thing, lines, distance, centre) {
+    const [x, y, step] = lines.length && place(lines, thing.point, distance, centre) || [];
+    if (!step) return false;
+    lines.forEach((line, i) => write(line.text, x, y + i * step, line.style, line.isBold ? BOLD : FONT));
+    thing.written = lines.map(line => line.text);
+    return true;
+  }
+
+  for (const mark of marks.filter(each => each.point && each.look.label).slice(-NAMED_MAX)) {
+    const line = {text: mark.look.label, style: tintOf(mark.look, colour) ?? colour.faint, isBold: Boolean(mark.look.group)};
+    if (!mark.look.isOnRing) write(line.text, ...mark.point, line.style, BOLD, 14);
+    else if (!label(mark, [line], MARK_RADIUS + 5, middle)) label(mark, [line], 2 * radius + 5, middle);
+  }
+  for (const node of nodes.filter(each => nodes.length <= NAMED_MAX || rank(each) < FEW).sort((a, b) => rank(a) - rank(b))) {
+    const inside = nameInside(node), hasName = needsName(node, inside), centre = centreOf(node);
+    write(inside, node.point[0], node.point[1] + 4.5, node.isStarted ? colour.ink : colour.faint);
+    if (!label(node, linesOf(node, hasName), radius + 4, centre) && hasName) label(node, linesOf(node, false), radius + 4, centre);
+  }
+}
+
+function groupBy(things, keyOf) {
+  const groups = new Map();
+  for (const thing of things) {
+    if (!groups.has(keyOf(thing))) groups.set(keyOf(thing), []);
+    groups.get(keyOf(thing)).push(thing);
+  }
+  return groups;
+}

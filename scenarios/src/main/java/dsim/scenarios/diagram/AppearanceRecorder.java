@@ -1,0 +1,169 @@
+package dsim.scenarios.diagram;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.Appearance;
+import dsim.reports.print.PlainText;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Records how the algorithms of a run want its nodes to look, and when that changes. */
+final class AppearanceRecorder {
+
+    static final int CHANGES_MAX = 100_000;
+
+    /** Of a longer row, the last cells are kept. */
+    static final int CELLS_MAX = 40;
+
+    private static final int LABEL_MAX = 40;
+    private static final int TEXT_MAX = 200;
+
+    /** The length up to which the news of one instant are joined. */
+    private static final int NEWS_MAX = 75;
+
+    private static final String MORE = "; …";
+
+    /**
+     * An {@link Appearance} in which nodes have their names, and texts are safe to show.
+     *
+     * @param percent the share that is filled
+     * @param pointer empty if there is none
+     */
+    record State(
+            String label,
+            int percent,
+            String group,
+            boolean isWrong,
+            String pointer,
+            OptionalDouble turn,
+            ImmutableList<String> path,
+            Row row) {}
+
+    /**
+     * A row of cells; one without a title does not exist.
+     *
+     * @param skipped the number of cells before those that are kept
+     */
+    record Row(String title, int skipped, ImmutableList<String> cells, int marked) {}
+
+    record Change(long atNanos, String node, State state) {}
+
+    /** In the order of time. */
+    final List<Change> changes = new ArrayList<>();
+
+    /** The sentences of each instant. */
+    final NavigableMap<Long, String> news = new TreeMap<>();
+
+    /** The names of other programs, by their addresses. */
+    final Map<String, String> names = new HashMap<>();
+
+    /** When the recording ended, if there were too many changes. */
+    OptionalLong endNanos = OptionalLong.empty();
+
+    private final List<Function<TraceEvent, Map<Address, Appearance>>> sources = new ArrayList<>();
+    private final Set<String> ownNodes = new HashSet<>();
+
+    /** The position in {@link #changes} of the latest one of each node. */
+    private final Map<String, Integer> latest = new HashMap<>();
+
+    /** Asks the algorithms of a scenario from now on, unless it has far more nodes than are drawn. */
+    void listenTo(Scenario scenario) {
+        if (scenario.groups().stream().mapToLong(Group::size).sum() > 2 * Scene.NODES_MAX) {
+            return;
+        }
+        scenario.groups().forEach(group -> group.addresses().forEach(node -> ownNodes.add(node.host())));
+        Scenario drawn = scenario.withDrawnFaults();
+        for (Algorithm<?, ?, ?> algorithm : drawn.algorithms()) {
+            add(algorithm, drawn);
+        }
+    }
+
+    private <C extends Record> void add(Algorithm<C, ?, ?> algorithm, Scenario scenario) {
+        sources.add(algorithm.appearances(scenario.deployment(algorithm)));
+    }
+
+    void on(TraceEvent event) {
+        if (endNanos.isPresent()) {
+            return;
+        }
+        long nanos = event.timeNanos();
+        if (event.kind() == TraceEvent.Kind.CRASH && latest.containsKey(nameOf(event.node()))) {
+            record(nanos, event.node(), Appearance.of(""));
+        }
+        for (Function<TraceEvent, Map<Address, Appearance>> source : sources) {
+            source.apply(event).forEach((node, appearance) -> record(nanos, node, appearance));
+        }
+        if (changes.size() + news.size() > CHANGES_MAX) {
+            endNanos = OptionalLong.of(nanos);
+        }
+    }
+
+    private void record(long nanos, Address address, Appearance appearance) {
+        String node = nameOf(address);
+        if (!appearance.name().isEmpty() && !ownNodes.contains(node)) {
+            names.put(node, cut(appearance.name(), LABEL_MAX));
+        }
+        if (!appearance.news().isEmpty()) {
+            news.merge(nanos, Ascii.truncate(appearance.news(), TEXT_MAX, "…"), AppearanceRecorder::both);
+        }
+        Change change = new Change(nanos, node, state(appearance));
+        Integer before = latest.get(node);
+        if (before != null && changes.get(before).atNanos() == nanos) {
+            changes.set(before, change);
+        } else if (before == null || !changes.get(before).state().equals(change.state())) {
+            latest.put(node, changes.size());
+            changes.add(change);
+        }
+    }
+
+    private static String both(String first, String second) {
+        if (first.contains(second) || first.endsWith(MORE)) {
+            return first;
+        }
+        return first + (first.length() + second.length() < NEWS_MAX ? "; " + second : MORE);
+    }
+
+    private State state(Appearance appearance) {
+        List<String> cells = appearance.cells();
+        int skipped = Math.max(0, cells.size() - CELLS_MAX);
+        return new State(
+                cut(appearance.label(), LABEL_MAX),
+                (int) (100 * appearance.share() + 1e-9),
+                cut(appearance.group(), TEXT_MAX),
+                appearance.isWrong(),
+                appearance.pointer().map(this::nameOf).orElse(""),
+                appearance.turn(),
+                ImmutableList.copyOf(Lists.transform(appearance.path(), this::nameOf)),
+                new Row(
+                        cut(appearance.cellsTitle(), TEXT_MAX),
+                        skipped,
+                        ImmutableList.copyOf(
+                                Lists.transform(cells.subList(skipped, cells.size()), text -> cut(text, 4))),
+                        appearance.marked()));
+    }
+
+    /** As in the diagram. In events, another program has its whole address as its host; inside of messages it has not. */
+    private String nameOf(Address node) {
+        String host = node.host();
+        return ownNodes.contains(host) || node.port() == 0 || host.endsWith(":" + node.port()) ? host : node.name();
+    }
+
+    private static String cut(String text, int length) {
+        return PlainText.escaped(Ascii.truncate(text, length, "…"));
+    }
+}

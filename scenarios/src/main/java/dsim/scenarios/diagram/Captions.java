@@ -1,0 +1,62 @@
+package dsim.scenarios.diagram;
+
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import dsim.trace.TraceEvent.Kind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** What is said below the picture of a run, by the time in nanoseconds. */
+final class Captions {
+
+    private static final int LISTED_MAX = 100;
+
+    /** The faults with their ends, the lasting changes of roles, and the failed checks. */
+    private final NavigableMap<Long, String> story;
+
+    /** The story and the news of the algorithms. */
+    final NavigableMap<Long, String> important;
+
+    /** Also the short changes of roles, so that no caption names a holder that the picture no longer has. */
+    final NavigableMap<Long, String> all;
+
+    Captions(SpaceTimeRecorder recorded, RunResult result, List<Cut> cuts) {
+        story = new TreeMap<>(RunReport.story(result));
+        cuts.stream()
+                .filter(cut -> cut.toNanos() < result.virtualNanos())
+                .forEach(cut -> story.putIfAbsent(cut.toNanos(), "the network heals"));
+        returns(recorded).forEach(story::putIfAbsent);
+        result.verdicts().stream()
+                .filter(verdict -> !verdict.holds())
+                .forEach(verdict -> story.put(verdict.atNanos(), "✗ the check '" + verdict.name() + "' fails"));
+        important = new TreeMap<>(story);
+        recorded.appearances.news.forEach(important::putIfAbsent);
+        all = new TreeMap<>(important);
+        RunReport.roleChanges(result).forEach(all::putIfAbsent);
+    }
+
+    /** The restarts, and the ends of pauses. */
+    private static Map<Long, String> returns(SpaceTimeRecorder recorded) {
+        Map<Long, String> returns = new HashMap<>();
+        Map<Integer, Kind> outages = new HashMap<>();
+        for (RecordedEvent event : recorded.events) {
+            if (event.kind == Kind.CRASH || event.kind == Kind.PAUSE) {
+                outages.put(event.node, event.kind);
+            } else if ((event.kind == Kind.START || event.kind == Kind.RESUME) && outages.remove(event.node) != null) {
+                returns.merge(
+                        event.atNanos,
+                        recorded.places.get(event.node) + (event.kind == Kind.START ? " restarts" : " resumes"),
+                        (first, second) -> "several nodes return");
+            }
+        }
+        return returns;
+    }
+
+    /** Those in the list beside the picture, for which the player also slows down. */
+    NavigableMap<Long, String> listed() {
+        return important.size() <= LISTED_MAX ? important : story;
+    }
+}

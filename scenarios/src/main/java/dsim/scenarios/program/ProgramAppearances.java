@@ -1,0 +1,119 @@
+package dsim.scenarios.program;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithm.Deployment;
+import dsim.check.Property;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Shows what the rules of {@code watch:} have read of each program: the text of {@code show}, or else its facts. */
+final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    /** What is known of a process. */
+    private static final class Facts {
+        private final List<String> locks = new ArrayList<>();
+        private String shown = "";
+        private String decision = "";
+        private String delivery = "";
+        private String end = "";
+        private boolean hasRaised;
+    }
+
+    private final Map<Address, Facts> programs = new LinkedHashMap<>();
+    private final Leaders leaders = new Leaders();
+
+    ProgramAppearances(Deployment<ProgramSettings> run) {
+        run.nodes().forEach(node -> programs.put(node, new Facts()));
+    }
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        if (!TraceSink.STATE_CHANGES.contains(event.kind()) || event.subject() instanceof ProgramObservation.Output) {
+            return ImmutableMap.of();
+        }
+        leaders.on(event);
+        Address node = event.node();
+        if (event.kind() == TraceEvent.Kind.CRASH && programs.containsKey(node)) {
+            programs.put(node, new Facts());
+        }
+        Facts own = programs.get(node);
+        String news = own == null ? "" : learn(own, event.subject());
+        Map<Address, Appearance> all = new LinkedHashMap<>();
+        programs.forEach((each, facts) ->
+                all.put(each, of(each, facts).news(each.equals(node) && !news.isEmpty() ? node.host() + news : "")));
+        return ImmutableMap.copyOf(all);
+    }
+
+    /** Returns the rest of a sentence about the node, if the observation is important. */
+    private static String learn(Facts facts, Object observation) {
+        if (observation instanceof ProgramObservation.Shows shows
+                && !shows.text().equals(facts.shown)) {
+            facts.shown = shows.text();
+            return shows.text().isEmpty() ? "" : ": " + shows.text();
+        } else if (observation instanceof Property.DecidedBy by) {
+            return learn(facts, by.decision());
+        } else if (observation instanceof Property.DeliveredBy by) {
+            return learn(facts, by.delivery());
+        } else if (observation instanceof Property.Decided) {
+            facts.decision = observation.toString();
+            return " has " + observation;
+        } else if (observation instanceof Property.Delivered) {
+            facts.delivery = observation.toString();
+            return " has " + observation;
+        } else if (observation instanceof Property.Acquired acquired) {
+            facts.locks.add(acquired.lock());
+            return " has " + observation;
+        } else if (observation instanceof Property.Released released) {
+            facts.locks.remove(released.lock());
+            return " has " + observation;
+        } else if (observation instanceof ProgramObservation.Raised) {
+            facts.hasRaised = true;
+            return " raised " + observation;
+        } else if (observation instanceof ProgramObservation.Exited exit) {
+            facts.end = exit.status() == 0 ? "exited" : "exited with " + exit.status();
+        }
+        return "";
+    }
+
+    private Appearance of(Address node, Facts facts) {
+        Optional<String> followed = leaders.followedBy(node);
+        Optional<Address> leader = followed.flatMap(leaders::nodeOf);
+        String following = followed.map(id -> switch (id) {
+                    case WatchRule.NONE -> "knows no leader";
+                    case WatchRule.OTHER -> "follows";
+                    default -> "follows " + leader.map(Address::host).orElse(id);
+                })
+                .orElse("");
+        String holding = facts.locks.isEmpty() ? "" : "holds " + String.join(", ", facts.locks);
+        List<String> parts = new ArrayList<>(List.of(following, holding, facts.decision, facts.delivery, facts.end));
+        parts.removeIf(String::isEmpty);
+        Appearance plain = Appearance.of(facts.shown.isEmpty() ? String.join(", ", parts) : facts.shown);
+        Appearance appearance = leader.map(plain::pointer).orElse(plain).share(holding.isEmpty() ? 0 : 1);
+        if (facts.hasRaised) {
+            return appearance.wrong("has raised an exception");
+        } else if (facts.locks.stream().anyMatch(lock -> holders(lock) > 1)) {
+            return appearance.wrong(holding + " beside another node");
+        } else if (leaders.holders().size() > 1 && leaders.holders().contains(node)) {
+            return appearance.wrong("leads beside another leader");
+        } else if (leader.isPresent() && !leaders.holders().contains(leader.get())) {
+            return appearance.wrong("follows a node that does not lead");
+        } else if (followed.equals(Optional.of(WatchRule.NONE))) {
+            return appearance.wrong(following);
+        }
+        return appearance.group(!holding.isEmpty() ? holding : !facts.decision.isEmpty() ? facts.decision : following);
+    }
+
+    private long holders(String lock) {
+        return programs.values().stream()
+                .filter(facts -> facts.locks.contains(lock))
+                .count();
+    }
+}

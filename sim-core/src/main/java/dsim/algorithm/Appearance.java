@@ -1,0 +1,185 @@
+package dsim.algorithm;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * How a node looks in the player and in animations: a label, and optional parts. Immutable; a method with parameters returns a copy
+ * with that part, and the one without returns the part.
+ *
+ * <pre>{@code
+ * Appearance.of("follows p7").group("followers of p7").pointer(leader)
+ * }</pre>
+ *
+ * <p>An address that is no node, such as that of a key, can have an appearance too. It is a mark on the ring if it has a
+ * {@link #turn}. If it has only a {@link #path}, its label stands in the middle of the picture.
+ *
+ * @see Algorithm.Builder#appearances
+ */
+public final class Appearance {
+
+    private final String label;
+    private double share;
+    private String group = "";
+    private boolean isWrong;
+    private Optional<Address> pointer = Optional.empty();
+    private OptionalDouble turn = OptionalDouble.empty();
+    private ImmutableList<Address> path = ImmutableList.of();
+    private String cellsTitle = "";
+    private ImmutableList<String> cells = ImmutableList.of();
+    private int marked;
+    private String name = "";
+    private String news = "";
+
+    private Appearance(String label) {
+        this.label = label;
+    }
+
+    /** A node with a few words beside it; they may be empty. */
+    public static Appearance of(String label) {
+        return new Appearance(label);
+    }
+
+    private Appearance copy() {
+        Appearance copy = new Appearance(label);
+        copy.share = share;
+        copy.group = group;
+        copy.isWrong = isWrong;
+        copy.pointer = pointer;
+        copy.turn = turn;
+        copy.path = path;
+        copy.cellsTitle = cellsTitle;
+        copy.cells = cells;
+        copy.marked = marked;
+        copy.name = name;
+        copy.news = news;
+        return copy;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Fills the node from below: 0 or less is empty, 1 or more is full. */
+    public Appearance share(double filled) {
+        Appearance copy = copy();
+        copy.share = filled > 0 ? Math.min(1, filled) : 0;
+        return copy;
+    }
+
+    public double share() {
+        return share;
+    }
+
+    /** Colours the node. Nodes with the same words have the same colour, and the legend counts them. */
+    public Appearance group(String words) {
+        Appearance copy = copy();
+        copy.group = words;
+        copy.isWrong = false;
+        return copy;
+    }
+
+    public String group() {
+        return group;
+    }
+
+    /** As {@link #group(String)}, for a state that should stand out as wrong. */
+    public Appearance wrong(String words) {
+        Appearance copy = group(words);
+        copy.isWrong = true;
+        return copy;
+    }
+
+    public boolean isWrong() {
+        return isWrong;
+    }
+
+    /** Draws an arrow to another node, such as a leader or a successor. */
+    public Appearance pointer(Address node) {
+        Appearance copy = copy();
+        copy.pointer = Optional.of(node);
+        return copy;
+    }
+
+    public Optional<Address> pointer() {
+        return pointer;
+    }
+
+    /**
+     * Places it on a ring. A node has its last place throughout the run, and a mark moves.
+     *
+     * @param share of a full turn, clockwise from the top
+     */
+    public Appearance turn(double share) {
+        Appearance copy = copy();
+        copy.turn = OptionalDouble.of(Double.isFinite(share) ? share - Math.floor(share) : 0);
+        return copy;
+    }
+
+    public OptionalDouble turn() {
+        return turn;
+    }
+
+    /** Draws bold arrows from each of some nodes or marks to the next, such as the way of a lookup. */
+    public Appearance path(List<Address> stops) {
+        Appearance copy = copy();
+        copy.path = ImmutableList.copyOf(stops);
+        return copy;
+    }
+
+    public ImmutableList<Address> path() {
+        return path;
+    }
+
+    /**
+     * Gives the node a row of cells, such as a log. The rows of all nodes are aligned, and equal texts have the same colour.
+     *
+     * @param title what the cells and their marking mean
+     * @param texts of at most four characters each
+     * @param markedCount how many of the first cells are filled
+     */
+    public Appearance cells(String title, List<String> texts, int markedCount) {
+        Appearance copy = copy();
+        copy.cellsTitle = title;
+        copy.cells = ImmutableList.copyOf(texts);
+        copy.marked = markedCount;
+        return copy;
+    }
+
+    public ImmutableList<String> cells() {
+        return cells;
+    }
+
+    public String cellsTitle() {
+        return cellsTitle;
+    }
+
+    public int marked() {
+        return marked;
+    }
+
+    /** Names another program of a live run, for the whole run. Addresses with the same name are drawn as one node. */
+    public Appearance name(String program) {
+        Appearance copy = copy();
+        copy.name = program;
+        return copy;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Makes this change an important event: the player steps to it, and shows a sentence without a full stop. */
+    public Appearance news(String sentence) {
+        Appearance copy = copy();
+        copy.news = sentence;
+        return copy;
+    }
+
+    public String news() {
+        return news;
+    }
+}
