@@ -2,7 +2,8 @@ scenario: torrent-seed-leaves
 format: 1
 question: The only seed leaves when it has sent one and a half copies of the file. Is a piece lost?
 expected: >
-  No. With rarest first, peers ask the seed for pieces that no other peer has, so after 1.5 copies they have every piece between
+  No, except in about 2 of 100 runs.
+  With rarest first, peers ask the seed for pieces that no other peer has, so after 1.5 copies they have every piece between
   them. With `selection: random`, more than 20 of the 64 pieces leave with the seed, and with `in-order` more than 40.
 
 stop: {at: 400s}

@@ -5,9 +5,11 @@ import static dsim.sim.tcp.Segment.NEVER;
 import dsim.network.DeliveryTimes;
 import dsim.network.Network;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,9 @@ public final class Flow {
     /** So many segments wait for a line, as with Linux's small queues. The others stay here, so that flows take turns. */
     private static final int QUEUED_MAX = 2;
 
-    private static final Comparator<Segment> FIRST_BYTES_FIRST = Comparator.comparingLong(segment -> segment.end);
+    private static final Comparator<Segment> FIRST_BYTES_FIRST = Comparator.<Segment>comparingLong(
+                    segment -> segment.end)
+            .thenComparingLong(segment -> segment.completeWrites);
 
     /** What a flow needs of its connection and of the simulation. */
     public interface Connection {
@@ -66,17 +70,21 @@ public final class Flow {
     /** Transmitted, and neither acknowledged nor known to be lost, in the order of transmission. */
     private final ArrayDeque<Segment> inFlight = new ArrayDeque<>(1);
 
-    /** Those of them that still wait for a line, and the number of those that will not arrive. */
-    private final ArrayDeque<Segment> queued = new ArrayDeque<>(1);
+    /** Those of them that still wait for a line. */
+    private final List<Segment> queued = new ArrayList<>();
 
+    /** The number of those that will not arrive. */
     private int unnoticedLosses;
-    private final PriorityQueue<Segment> toRepeat = new PriorityQueue<>(1, FIRST_BYTES_FIRST);
+
+    private final TreeSet<Segment> toRepeat = new TreeSet<>(FIRST_BYTES_FIRST);
 
     private long acknowledgedBytes;
     private long lastAcknowledgedAt;
     private int timeoutsInARow;
     private long giveUpAt = NEVER;
     private long wakeUpAt = NEVER;
+
+    /** Orders the wake-up among other events of its instant. */
     private long key;
 
     private int sendBuffer = SEND_BUFFER_BYTES;
@@ -85,6 +93,7 @@ public final class Flow {
     /** The number of bytes in the flow that the receiver has read or has room for. */
     private long receivable = Long.MAX_VALUE;
 
+    /** The writer that waits for room in the send buffer. */
     private @Nullable Runnable onRoom;
 
     /** A flow between the nodes with these indexes. */
@@ -149,7 +158,9 @@ public final class Flow {
     private Segment nextSegment() {
         if (!toRepeat.isEmpty()) {
             connection.onRetransmission();
-            return toRepeat.remove();
+            Segment lost = toRepeat.first();
+            toRepeat.remove(lost);
+            return lost;
         }
         Segment segment = unsent.take();
         receiver.expect(segment);
@@ -223,10 +234,10 @@ public final class Flow {
         if (!inFlight.isEmpty() && firstArriving() == null && timeoutAt() <= connection.now()) {
             onTimeout();
         }
-        Runnable writer = freeBytes() >= sendBuffer / 3 ? onRoom : null;
-        onRoom = writer == null ? onRoom : null;
         proceed();
-        if (writer != null) {
+        Runnable writer = onRoom;
+        if (writer != null && freeBytes() >= sendBuffer / 3) {
+            onRoom = null;
             writer.run();
         }
     }
@@ -245,9 +256,7 @@ public final class Flow {
 
     /** Takes those that have arrived by now. Each also shows that the segments before it without one are lost. */
     private void takeAcknowledgements() {
-        if (!queued.isEmpty()) {
-            queued.removeIf(this::tryToLeave);
-        }
+        queued.removeIf(this::tryToLeave);
         for (Segment arrived = firstArriving();
                 arrived != null && arrived.acknowledgedAt <= connection.now();
                 arrived = firstArriving()) {
