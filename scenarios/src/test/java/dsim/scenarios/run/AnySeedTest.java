@@ -44,6 +44,7 @@ class AnySeedTest {
         assertHolds(
                 "gcd-leader-crash",
                 "network.loss=5%",
+                "network.tcp=simple", // with a second for each lost SYN, this is a known limit
                 "faults[1]=",
                 "expect[3]=",
                 "expect[2].within=100s",
