@@ -64,7 +64,7 @@ class SlipsTest {
         "run bully-leader-crash --probe-every=2s, dsim run bully-leader-crash --set nodes.p.params.probe-every=2s",
         "measure gossip, dsim measure alpha",
         "run lab.py, dsim new python lab",
-        "run Lab.java, dsim new algorithm broadcast",
+        "run Lab.java, dsim new java lab",
         "run report.json, dsim list",
         "replay report.json, dsim list",
         "replay lab.py, dsim new python lab",
@@ -78,8 +78,7 @@ class SlipsTest {
         "run bully-leader-crash --json out.json, dsim run bully-leader-crash --json > out.json",
         "measure bully, dsim measure elections",
         "measure degrees.csv, dsim measure powerlaw degrees.csv",
-        "measure alpha degrees.csv, dsim measure powerlaw degrees.csv",
-        "new java echo, dsim new algorithm echo"
+        "measure alpha degrees.csv, dsim measure powerlaw degrees.csv"
     })
     void answersWithACommand(String slip, String remedy) throws IOException {
         Files.writeString(directory.resolve("lab.py"), "import socket\n");
