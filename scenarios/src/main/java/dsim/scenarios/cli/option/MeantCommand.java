@@ -40,7 +40,6 @@ final class MeantCommand {
         }
         return switch (command.getCommandSpec().qualifiedName()) {
             case "dsim", "dsim live" -> isScenario() ? replacing(at, at, "run") : Optional.empty();
-            case "dsim new" -> word.equals("java") ? replacing(at, at + 1, "algorithm") : Optional.empty();
             case "dsim measure" -> valuesToFit().or(this::study);
             case "dsim measure alpha" -> valuesToFit().or(this::redirection);
             default -> manySeeds().or(this::redirection).or(this::joinedAddress).or(this::setting);
