@@ -98,7 +98,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
         return Answer.of(
                         "A student passes if every seed tests all checks and none fails.",
                         marks.stream().anyMatch(mark -> mark.result() == Mark.Result.OPEN)
-                                ? "An open result is neither a pass nor a failure: its reason is in the whole report."
+                                ? "An open result is neither a pass nor a failure: decide it by what was observed."
                                 : "",
                         leftOut.isEmpty()
                                 ? ""

@@ -146,8 +146,10 @@ final class RunAnswer {
     /** What the first checks have observed. Failed ones get a sentence instead. */
     private Table passedChecks() {
         int room = story.moments().size() > MOMENTS_MAX / 2 ? 0 : CHECKS_MAX;
-        List<Verdict> passed =
-                result.verdicts().stream().filter(Verdict::holds).limit(room).toList();
+        List<Verdict> passed = result.verdicts().stream()
+                .filter(verdict -> verdict.holds() && verdict.evaluated() > 0)
+                .limit(room)
+                .toList();
         return Table.of("", "", passed)
                 .words("", "passed check", Verdict::name)
                 .with(Column.below("", "observed"), RunReport::explanation)
