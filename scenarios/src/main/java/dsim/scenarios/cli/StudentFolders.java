@@ -20,7 +20,6 @@ import dsim.scenarios.yaml.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,16 +50,20 @@ final class StudentFolders {
         List<Path> folders =
                 given.stream().map(StudentFolders::normalized).distinct().toList();
         List<Path> all = folders.size() == 1 ? studentsIn(folders.get(0)) : folders;
-        boolean haveOwnNames = all.stream().map(Path::getFileName).distinct().count() == all.size();
+        boolean haveOwnNames = all.stream().map(this::nameOf).distinct().count() == all.size();
         List<Submission> students = all.stream()
-                .map(folder -> read(String.valueOf(haveOwnNames ? folder.getFileName() : folder), folder))
+                .map(folder -> read(haveOwnNames ? nameOf(folder) : folder.toString(), folder))
                 .toList();
-        Set<String> unknown = new LinkedHashSet<>(list.values().keySet());
-        students.forEach(student -> unknown.remove(student.student()));
+        Set<String> unknown = list.without(Lists.transform(students, Submission::student));
         if (!unknown.isEmpty()) {
             console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
         }
         return students;
+    }
+
+    private String nameOf(Path folder) {
+        return String.valueOf(
+                console.directory().resolve(folder).toAbsolutePath().normalize().getFileName());
     }
 
     Submission reference(Path folder) {
@@ -74,8 +77,7 @@ final class StudentFolders {
     /** A folder is the class if it lacks the programs, and a folder in it has them or is in the class list. */
     private List<Path> studentsIn(Path folder) {
         Path real = console.directory().resolve(folder);
-        if (!Files.isDirectory(real)
-                || read(String.valueOf(folder.getFileName()), folder).lack().isEmpty()) {
+        if (!Files.isDirectory(real) || read(nameOf(folder), folder).lack().isEmpty()) {
             return List.of(folder);
         }
         try (Stream<Path> entries = Files.list(real)) {
@@ -85,7 +87,7 @@ final class StudentFolders {
                     .sorted()
                     .toList();
             boolean isClass = names.stream()
-                    .anyMatch(name -> list.values().containsKey(name)
+                    .anyMatch(name -> !list.of(name).isEmpty()
                             || read(name, normalized(folder.resolve(name)))
                                     .lack()
                                     .isEmpty());
@@ -101,13 +103,13 @@ final class StudentFolders {
             throw new UsageException("no such folder: '" + folder + "'");
         }
         Overrides own = overrides;
-        for (String value : list.values().get(student)) {
+        for (String value : list.of(student)) {
             own = own.withSet(value);
         }
         StudentFiles loader = new StudentFiles(console.directory(), folder);
         ParseResult reading = new ScenarioReader(console.algorithms())
                 .read(file, loader, own, tree -> ProgramPaths.withFolder(tree, folder));
-        if (reading.scenario().isEmpty() && list.values().containsKey(student)) {
+        if (reading.scenario().isEmpty() && !list.of(student).isEmpty()) {
             console.report("with the values that the class list gives " + student + ":");
         }
         Scenario scenario = source.valid(reading).orThrow();

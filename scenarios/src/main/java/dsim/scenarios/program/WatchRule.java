@@ -188,7 +188,9 @@ public record WatchRule(
         values.forEach((key, value) -> {
             if (key == Key.BEGIN || key == Key.LEADER && value.text().equals(SELF)) {
                 kinds.add(key + " " + value.text());
-            } else if (key.isFact() && !(key == Key.LEADER && value.text().equals(NONE))) {
+            } else if (key.isFact()
+                    && key != Key.SHOW
+                    && !(key == Key.LEADER && value.text().equals(NONE))) {
                 kinds.add(key.toString());
             }
         });
