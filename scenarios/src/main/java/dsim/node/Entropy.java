@@ -126,10 +126,10 @@ public final class Entropy {
         return id == processId ? 0 : -1;
     }
 
-    /** For {@code toString}: the name of a lambda's class ends with an address. */
+    /** For {@code toString}: the name of a lambda's class ends with a count of all lambdas, and an address. */
     @Hook(at = RESULT, of = "java/lang/Class.getName", in = "java/lang/Object")
     public static String withoutAddress(String className) {
         int address = className.indexOf('/');
-        return address < 0 ? className : className.substring(0, address);
+        return address < 0 ? className : className.substring(0, address).replaceFirst("\\$[0-9]+$", "");
     }
 }

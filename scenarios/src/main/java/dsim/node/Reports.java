@@ -34,7 +34,7 @@ public final class Reports {
 
     /** The text as a word of the channel, without the paths that differ between machines. */
     public static String portable(String text) {
-        String shown = text.replace(cache, "dsim-cache");
+        String shown = text.contains(cache) ? text.replaceAll(Pattern.quote(cache) + "/[^/]*", "dsim-cache") : text;
         if (folder.length() > 1 && shown.contains(folder)) {
             shown = shown.replace(folder + "/", "").replaceAll(Pattern.quote(folder) + "(?![\\w-])", ".");
         }

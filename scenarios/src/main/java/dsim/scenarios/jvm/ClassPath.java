@@ -1,6 +1,6 @@
 package dsim.scenarios.jvm;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Splitter;
@@ -134,11 +134,19 @@ final class ClassPath {
                 if (depth == 0 || source.root().equals(root)) {
                     add(source);
                 }
-            } else if (entry.getName().endsWith(".class")
-                    && entry.isFile()
-                    && !hasSource(file)
-                    && classFiles.putIfAbsent(root.relativize(file).toString(), file) == null) {
-                addNames(Files.readString(file, ISO_8859_1));
+            } else if (entry.getName().endsWith(".class") && entry.isFile() && !hasSource(file)) {
+                addClass(root.relativize(file).toString(), file);
+            }
+        }
+    }
+
+    /** A class file has its own name in it, which its path has to be. */
+    private void addClass(String path, Path file) throws IOException {
+        if (!classFiles.containsKey(path)) {
+            String content = new String(Files.readAllBytes(file), UTF_8);
+            if (content.contains(path.substring(0, path.lastIndexOf('.')))) {
+                classFiles.put(path, file);
+                addNames(content);
             }
         }
     }

@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dsim.scenarios.jvm.rewrite.JdkRewriter;
@@ -96,6 +97,7 @@ final class Jdk {
 
     private final String fingerprint;
     private final Path patches;
+    private final ImmutableSet<String> packages = RuntimeClasses.packages();
 
     /**
      * Rewrites the JDK, unless the cache has it.
@@ -141,7 +143,7 @@ final class Jdk {
     }
 
     /** The command that starts the JVM of a node, up to its class path. */
-    List<String> command(List<String> programOptions) throws IOException {
+    List<String> command(List<String> programOptions) {
         List<String> words = Lists.newArrayList(HOME.resolve("bin/java").toString());
         words.addAll(DEFAULTS);
         words.addAll(programOptions);
@@ -156,7 +158,7 @@ final class Jdk {
             }
         }
         readers.remove("java.base");
-        for (String name : RuntimeClasses.packages()) {
+        for (String name : packages) {
             words.add("--add-exports=java.base/" + name + "=" + String.join(",", readers));
         }
         return words;

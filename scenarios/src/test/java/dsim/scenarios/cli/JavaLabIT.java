@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lab of {@code new java}, from its first run to its repair. */
+@Tag("proof")
 class JavaLabIT {
 
     private JavaLab lab;
@@ -53,7 +54,6 @@ class JavaLabIT {
     }
 
     @Test
-    @Tag("proof")
     void hasADefectThatHuntFinds() throws IOException {
         lab.dsim("hunt lab/chaos.yaml --seeds 1..2 --no-shrink").assertSays(1, "knows no leader");
 

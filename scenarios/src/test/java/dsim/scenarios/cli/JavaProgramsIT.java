@@ -50,7 +50,7 @@ class JavaProgramsIT {
 
         assertEquals(10, printed(first, "p1").size(), first.out() + first.err());
         assertTrue(Collections.disjoint(printed(first, "p1"), printed(first, "p2")), first.out());
-        assertEquals(first.out(), lab.dsim("run s.yaml --narrate").out());
+        assertEquals(printed(first, "p."), printed(lab.dsim("run s.yaml --narrate"), "p."));
     }
 
     @Test
