@@ -430,6 +430,14 @@
                 <exclude>dsim/node/**</exclude>
                 <exclude>dsim/scenarios/jvm/Cache*</exclude>
                 <exclude>dsim/scenarios/jvm/JvmProcess*</exclude>
+                <!-- Ask which JDK and operating system there are. -->
+                <exclude>dsim/scenarios/jvm/Jdk*</exclude>
+                <exclude>dsim/scenarios/jvm/Compilation*</exclude>
+                <exclude>dsim/scenarios/jvm/rewrite/**</exclude>
+                <exclude>dsim/scenarios/compile/ProgramFormat.class</exclude>
+                <!-- Ends the runs of a student that take too long; their result is open. -->
+                <exclude>dsim/scenarios/grade/TimeLimit*</exclude>
+                <exclude>dsim/scenarios/grade/Grading.class</exclude>
                 <!-- Finds files by the environment; their content is fixed by known hashes. -->
                 <exclude>dsim/algorithms/bitcoin/peer/MainBlocks*</exclude>
                 <!-- Ends a test when JUnit interrupts its thread. -->
