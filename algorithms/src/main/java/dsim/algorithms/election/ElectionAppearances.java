@@ -23,8 +23,8 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
     private final Leadership leadership = new Leadership();
     private final Map<ProcessId, Address> nodes = new HashMap<>();
 
-    /** The members in other programs. */
-    private final Map<ProcessId, Address> others = new HashMap<>();
+    /** Where members listen: also those in other programs, and nodes that have not joined yet. */
+    private final Map<ProcessId, Address> listeners = new HashMap<>();
 
     private final Set<Address> members = new HashSet<>();
     private final Set<Address> electing = new HashSet<>();
@@ -35,13 +35,16 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
 
     /** Notes where a member listens. Returns whether it is no node of this election. */
     public boolean learn(ProcessId id, Address listener) {
-        others.put(id, listener);
+        listeners.put(id, listener);
         return !nodes.containsKey(id);
     }
 
     /** The name of the node with an id; the id itself for a member of another program. */
     public String nameOf(ProcessId id) {
-        return Optional.ofNullable(nodes.get(id)).map(Address::host).orElse(id.toString());
+        return Optional.ofNullable(nodes.getOrDefault(id, listeners.get(id)))
+                .map(Address::name)
+                .filter(name -> !name.contains(":"))
+                .orElse(id.toString());
     }
 
     @Override
@@ -126,7 +129,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         Address leader = nodes.get(id);
         if (leader == null) {
             Appearance follower = Appearance.of("follows " + id).group("follows " + id);
-            return Optional.ofNullable(others.get(id)).map(follower::pointer).orElse(follower);
+            return Optional.ofNullable(listeners.get(id)).map(follower::pointer).orElse(follower);
         }
         Appearance follower = Appearance.of("follows " + leader.host()).pointer(leader);
         return leadership.holders().contains(leader)

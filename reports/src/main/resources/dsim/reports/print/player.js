@@ -116,7 +116,7 @@ function createPlayer(parent, colours, onTime) {
     run.rumours = run.scene.links.length ? findRumours(run) : [];
     run.rows = nodesWithRows(run);
     root.style.setProperty('--rows', rowsHeight(run) + 'px');
-    root.classList.toggle('wide', run.scene.width > 1300 && run.scene.places.length > 3);
+    root.classList.toggle('wide', run.scene.width > 1300 && run.scene.places.length > 3 || run.scene.cuts.some(cut => cut.isPartition));
     root.classList.toggle('grouped', run.scene.looks.all.some(look => look.group));
     if (!run.scene.story.length) run.scene.story = run.scene.captions;
     stops = findStops();

@@ -2,7 +2,6 @@ package dsim.scenarios.diagram;
 
 import static dsim.scenarios.diagram.LoopingSvg.disc;
 import static dsim.scenarios.diagram.LoopingSvg.label;
-import static dsim.scenarios.diagram.LoopingSvg.line;
 import static dsim.scenarios.diagram.LoopingSvg.text;
 
 import dsim.document.Numbers;
@@ -75,10 +74,10 @@ final class AnimatedLooks {
         each((position, look, nanos) -> {
             StringBuilder arrows = new StringBuilder();
             if (look.pointer() >= 0) {
-                arrows.append(arrow(position, look.pointer(), nanos, colour(look), 1.5));
+                arrows.append(arrow(position, look.pointer(), nanos, colour(look), false));
             }
             for (int i = 1; i < look.path().size(); i++) {
-                arrows.append(arrow(look.path().get(i - 1), look.path().get(i), nanos, colour(look), 3));
+                arrows.append(arrow(look.path().get(i - 1), look.path().get(i), nanos, colour(look), true));
             }
             return arrows.toString();
         });
@@ -113,7 +112,7 @@ final class AnimatedLooks {
     }
 
     /**
-     * The labels, below their nodes.
+     * The labels: outside of a ring, and else below their nodes.
      *
      * @param areNodesNamed otherwise the nodes are too many, and only marks have labels
      */
@@ -121,14 +120,20 @@ final class AnimatedLooks {
         each((position, look, nanos) -> {
             boolean isMark = look.place().isPresent();
             String words = look.state().label();
-            if (words.isEmpty() || !isMark && !areNodesNamed) {
+            if (words.isEmpty() || !isMark && (!areNodesNamed || words.equals(scene.nodes.get(position)))) {
                 return "";
             }
             Point2D at = place(position, nanos);
+            String style = " class='halo' style='fill:" + colour(look) + "'";
+            if (look.state().turn().isEmpty()) {
+                return label(at.getX(), at.getY() + (isMark ? 4 : radius + 15), "text-anchor='middle'" + style, words);
+            }
+            boolean isLeft = at.getX() < toImage.apply(scene.layout.middle()).getX();
+            double aside = (isMark ? MARK_RADIUS : radius) + 6;
             return label(
-                    at.getX(),
-                    at.getY() + (isMark ? -MARK_RADIUS - 6 : radius + 15),
-                    "text-anchor='middle' class='halo' style='fill:" + colour(look) + "'",
+                    at.getX() + (isLeft ? -aside : aside),
+                    at.getY() - (isMark ? 0 : 4),
+                    (isLeft ? "text-anchor='end'" : "") + style,
                     words);
         });
     }
@@ -214,11 +219,15 @@ final class AnimatedLooks {
                         : lookAt(position, nanos).place().orElseThrow());
     }
 
-    private String arrow(int from, int to, long nanos, String colour, double width) {
+    /** A path between nodes on a ring is bent, to keep clear of those that it passes. */
+    private String arrow(int from, int to, long nanos, String colour, boolean isPath) {
         Point2D start = place(from, nanos);
         Point2D end = place(to, nanos);
-        double dx = end.getX() - start.getX();
-        double dy = end.getY() - start.getY();
+        Point2D bend = isPath && scene.layout.hasRing() && to < scene.nodes.size()
+                ? between(between(start, end), toImage.apply(scene.layout.middle()))
+                : start;
+        double dx = end.getX() - bend.getX();
+        double dy = end.getY() - bend.getY();
         double length = Math.sqrt(dx * dx + dy * dy);
         double gap = 2 + (to < scene.nodes.size() ? radius : MARK_RADIUS);
         if (length <= gap + radius) {
@@ -228,9 +237,14 @@ final class AnimatedLooks {
         double y = dy / length;
         Point2D tip = Point2D.of(end.getX() - gap * x, end.getY() - gap * y);
         Point2D base = Point2D.of(tip.getX() - 9 * x, tip.getY() - 9 * y);
-        return line(start, base, "style='stroke:" + colour + ";stroke-width:" + width + "'")
+        return "<path d='M" + text(start) + "Q" + text(bend) + " " + text(base) + "' style='fill:none;stroke:" + colour
+                + ";stroke-width:" + (isPath ? "3" : "1.5") + "'/>"
                 + "<path d='M" + text(tip) + "L" + text(Point2D.of(base.getX() - 4 * y, base.getY() + 4 * x)) + " "
                 + text(Point2D.of(base.getX() + 4 * y, base.getY() - 4 * x)) + "Z' style='fill:" + colour + "'/>";
+    }
+
+    private static Point2D between(Point2D one, Point2D other) {
+        return Point2D.of((one.getX() + other.getX()) / 2, (one.getY() + other.getY()) / 2);
     }
 
     private static String colour(Look look) {
