@@ -72,7 +72,8 @@ public final class HtmlPrinter {
           table { font-size: 12px; } th, td { padding: 4px; min-width: 0; }
           td:not(.n) { min-width: 4em; }
           figure { overflow-x: auto; } figure .drawing { min-width: 680px; }
-          figcaption { position: sticky; left: 0; }
+          figure::before { content: "Scroll sideways for the rest →"; display: block; color: var(--faint); font-size: 12px; }
+          figure::before, figcaption { position: sticky; left: 0; }
           dl { display: block; } dd { margin: 0 0 8px; }
         }
         @media screen and (prefers-color-scheme: dark) {

@@ -19,9 +19,9 @@ function narrationAt(run, nanos) {
 }
 
 /** Says what the look of a node shows. */
-function describeLook({label, group, pointer, row}, nodes) {
-  return [label, group !== label && group, nodes[pointer] && !label.includes(nodes[pointer].name) && `points to ${nodes[pointer].name}`,
-    row && `${row.skipped + row.cells.length} in its row, ${row.marked} of them filled`].filter(Boolean);
+function describeLook({label, group, pointer}, nodes) {
+  const target = nodes[pointer]?.name;
+  return [label, group !== label && group, target && !label.includes(target) && `points to ${target}`].filter(Boolean);
 }
 
 /** Says how a node is at a moment: its state, what it has reported, and its last messages. */

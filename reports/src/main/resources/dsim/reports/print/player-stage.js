@@ -91,7 +91,8 @@ function createStage(canvas) {
     stroke(colour.bad, isFaint ? 1.5 : 3);
     pen.globalAlpha = 1;
     if (!isFaint && width > 500 && moment.flights.filter(flight => !run.isHeartbeat[flight.type]).length <= LABELLED_MAX) {
-      flights.forEach(({point: [x, y], isOver}) => write(run.names[type] + (isOver ? ' lost' : ''), x, y - 11, style));
+      flights.filter(({share}) => share > 0.15 && share < 0.85) // near a node, the name would be hidden
+          .forEach(({point: [x, y], isOver}) => write(run.names[type] + (isOver ? ' lost' : ''), x, y - 11, style));
     }
   }
 
