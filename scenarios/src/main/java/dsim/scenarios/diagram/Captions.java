@@ -33,9 +33,12 @@ final class Captions {
                 .filter(verdict -> !verdict.holds())
                 .forEach(verdict -> story.put(verdict.atNanos(), "✗ the check '" + verdict.name() + "' fails"));
         important = new TreeMap<>(story);
-        recorded.appearances.news.forEach(important::putIfAbsent);
+        Map<Long, String> roles =
+                RunReport.roleChanges(result); // they tell how an instant ends; its news may be outdated by then
+        recorded.appearances.news.forEach(
+                (nanos, news) -> important.putIfAbsent(nanos, roles.getOrDefault(nanos, news)));
         all = new TreeMap<>(important);
-        RunReport.roleChanges(result).forEach(all::putIfAbsent);
+        roles.forEach(all::putIfAbsent);
     }
 
     /** The restarts, and the ends of pauses. */

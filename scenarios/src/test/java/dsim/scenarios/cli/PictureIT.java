@@ -122,6 +122,22 @@ class PictureIT {
         assertTrue(wrong > 0);
     }
 
+    /** A member that outranks all others joins, elects and wins in one instant. */
+    @Test
+    void describesAnInstantByItsEnd() throws Exception {
+        run("gcd-leader-crash");
+        long nanos = log.stream()
+                .filter(event -> event.path("subject").asString("").startsWith("BecameLeader"))
+                .filter(event -> event.get("node").asString().equals("p5"))
+                .mapToLong(event -> event.get("at").asLong())
+                .min()
+                .orElseThrow();
+
+        String caption = open("drawnAt(" + nanos / 1e9 + ").caption").get(0).asString();
+
+        assertTrue(caption.endsWith("p4 and p5 lead at once"), caption);
+    }
+
     @Test
     void showsTheLogsOfRaftAndADeposedLeader() throws Exception {
         Files.writeString(directory.resolve("cut.yaml"), """
