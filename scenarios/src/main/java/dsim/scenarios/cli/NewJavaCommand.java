@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.scenarios.cli.console.Console;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -25,6 +26,10 @@ final class NewJavaCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new NewLab(console, name).create("java/bully", ImmutableList.of("Bully.java", "Message.java"));
+        NewLab lab = new NewLab(console, name);
+        lab.write(
+                Iterables.concat(ImmutableList.of("Bully.java", "Message.java"), NewLab.SCENARIOS),
+                file -> "java/bully/" + file);
+        return lab.invite();
     }
 }

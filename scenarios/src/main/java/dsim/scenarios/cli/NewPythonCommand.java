@@ -1,14 +1,11 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
-import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.yaml.Suggestions;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -43,7 +40,6 @@ final class NewPythonCommand implements Callable<Integer> {
                             "skeleton/lab2.py",
                             "reference/lab2.py")
                     .build();
-    private static final ImmutableList<String> SCENARIOS = ImmutableList.of("lab.yaml", "chaos.yaml");
 
     private final Console console;
 
@@ -71,16 +67,10 @@ final class NewPythonCommand implements Callable<Integer> {
             throw new UsageException(
                     "unknown example '" + example + "'. " + Suggestions.hint(example, PROGRAMS.keySet()));
         }
-        new NewDirectory(console, name).create(lab -> {
-            for (String file :
-                    Iterables.concat(PROGRAMS.get(example), example.equals(ASSIGNMENT) ? List.of() : SCENARIOS)) {
-                Files.createDirectories(lab.resolve(file).resolveSibling(""));
-                Files.write(
-                        lab.resolve(file),
-                        Resources.toByteArray(Resources.getResource(
-                                NewPythonCommand.class, "python/" + example + "/" + resource(file))));
-            }
-        });
+        NewLab lab = new NewLab(console, name);
+        lab.write(
+                Iterables.concat(PROGRAMS.get(example), example.equals(ASSIGNMENT) ? List.of() : NewLab.SCENARIOS),
+                file -> "python/" + example + "/" + resource(file));
         if (example.equals(ASSIGNMENT)) {
             console.out().println(name + ": created. README.md explains it. This marks the skeleton, which fails:");
             console.out()
@@ -94,13 +84,6 @@ final class NewPythonCommand implements Callable<Integer> {
                                             name.resolve("reference").toString()));
             return ExitCode.OK;
         }
-        console.out().println(name + ": created. Run it, then look for its defect:");
-        console.out()
-                .println("  "
-                        + console.call().with("run", name.resolve("lab.yaml").toString(), "--narrate"));
-        console.out()
-                .println("  "
-                        + console.call().with("hunt", name.resolve("chaos.yaml").toString()));
-        return ExitCode.OK;
+        return lab.invite();
     }
 }

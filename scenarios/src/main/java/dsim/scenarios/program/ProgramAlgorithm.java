@@ -93,10 +93,10 @@ public final class ProgramAlgorithm {
                             () -> new ElectionMessages(GroupMessage.COUNTED, ImmutableMap.of()))
                     .appearances(ProgramAppearances::new)
                     .narrator(new Sentences()
-                            .on(ProgramObservation.Printed.class, (node, printed) -> node + ": " + printed.line())
+                            .on(ProgramObservation.Printed.class, (node, printed) -> node + ": " + shown(printed))
                             .on(
                                     ProgramObservation.Logged.class,
-                                    (node, logged) -> node + " > " + logged.file() + ": " + logged.line())
+                                    (node, logged) -> node + " > " + logged.file() + ": " + shown(logged))
                             .on(ProgramObservation.Raised.class, ProgramAlgorithm::raised)
                             .on(
                                     ProgramObservation.Preempted.class,
@@ -122,6 +122,11 @@ public final class ProgramAlgorithm {
                 .filter(group -> group.config().has(fact))
                 .flatMap(group -> group.nodes().stream())
                 .toList();
+    }
+
+    /** Stack traces of Java are indented by tabs, which a report would escape. */
+    private static String shown(ProgramObservation.Output output) {
+        return output.line().replace("\t", "    ");
     }
 
     private static String raised(String node, ProgramObservation.Raised raised) {
