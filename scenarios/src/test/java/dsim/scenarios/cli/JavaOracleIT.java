@@ -35,6 +35,8 @@ class JavaOracleIT {
 
     private static final Pattern PRINTED = Pattern.compile("(?m)^ *[0-9.]+ s  a: (.*)");
 
+    private static final Pattern FOLD = Pattern.compile("\n {10,}");
+
     @TempDir
     private Path directory;
 
@@ -91,7 +93,10 @@ class JavaOracleIT {
         call(lab, jdk, "javac", "-J-XX:TieredStopAtLevel=1", "-d", "../classes", program + ".java");
         assertEquals(
                 call(lab, jdk, "java", "-cp", "../classes:.", program).lines().toList(),
-                PRINTED.matcher(narration).results().map(line -> line.group(1)).toList());
+                PRINTED.matcher(FOLD.matcher(narration).replaceAll(" "))
+                        .results()
+                        .map(line -> line.group(1))
+                        .toList());
     }
 
     private static Map<String, String> contentOf(Path folder) throws IOException {
