@@ -99,7 +99,7 @@ final class ElectionTable implements ReportObserver {
         if (falseAlarms > 0) {
             return (all.size() == 1
                             ? "It is a false alarm"
-                            : (falseAlarms == 1 ? "One" : falseAlarms) + " of them "
+                            : (falseAlarms == 1 ? "One" : falseAlarms) + " of the elections "
                                     + (falseAlarms == 1 ? "is a false alarm" : "are false alarms"))
                     + ": a node misses a leader that is running.";
         }
