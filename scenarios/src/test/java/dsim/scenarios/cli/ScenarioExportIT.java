@@ -76,8 +76,8 @@ class ScenarioExportIT {
         dsim("export group.rec --format scenario --out model.yaml").assertSays(0);
 
         Shell.Said run = dsim("run model.yaml --narrate");
-        run.assertSays(0, "p1 follows 300/3000000", "300/3000000 crashes");
-        assertEquals(List.of("300/3000000", "20/1234567"), found("(\\S+) is the new coordinator", run.out()));
+        run.assertSays(0, "registers other1 as 300/3000000", "p1 follows other1", "other1 crashes");
+        assertEquals(List.of("other1", "p1"), found("(\\S+) is the new coordinator", run.out()));
         dsim("replay group.rec").assertSays(0, "Leader at the end", "received");
         dsim("hunt group.rec").assertSays(2, "export group.rec --format scenario");
     }
