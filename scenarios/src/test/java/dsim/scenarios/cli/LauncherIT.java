@@ -51,9 +51,10 @@ class LauncherIT {
 
     @ParameterizedTest
     @CsvSource({
-        "run bully-leader-crash, false",
-        "sweep bully-leader-crash --seeds 1..19999, false",
-        "sweep bully-leader-crash --seeds 1..20000, true",
+        "run bully-leader-crash, true",
+        "sweep bully-leader-crash, true",
+        "hunt bully-leader-crash, false",
+        "measure alpha, false",
         "--algorithms my.jar sweep --seeds=1..100000 mine, true",
         "explore bully-leader-crash, true"
     })
