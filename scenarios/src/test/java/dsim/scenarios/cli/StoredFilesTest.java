@@ -37,6 +37,7 @@ class StoredFilesTest {
     private static final String SECOND = "f74f4d45";
     private static final String THIRD = "0.2.0";
     private static final String FOURTH = "0.3.0";
+    private static final String FIFTH = "0.4.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -47,7 +48,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -75,6 +76,27 @@ class StoredFilesTest {
     @ValueSource(strings = {"three", "pair.rec", "bitcoin-tampered-block", "torrent-seed-leaves"})
     void ofTheFourthReleaseReplayAsIdentical(String name) {
         shell.run("replay", FOURTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "bully-partition-heals", "file-transfer-loss"})
+    void ofTheFifthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", FIFTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheFifthReleaseIncludeAProgram() {
+        PythonLab.assumePython();
+
+        Shell.in(directory.resolve(FIFTH))
+                .run("replay", "exchange", "--run-programs")
+                .assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheFifthReleaseIncludeAJournalThatOpens() {
+        shell.run("replay", FIFTH + "/journal.jsonl")
+                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.4.0", "3 PASS 99");
     }
 
     @Test
