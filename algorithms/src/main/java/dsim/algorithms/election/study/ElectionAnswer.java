@@ -24,7 +24,6 @@ final class ElectionAnswer {
     private final ImmutableList.Builder<Section> tables = ImmutableList.builder();
     private final SetMultimap<String, String> algorithmsByLiveNodes = LinkedHashMultimap.create();
     private final List<String> conclusions = new ArrayList<>();
-    private boolean hasUnmeasured;
 
     /**
      * Begins an answer.
@@ -38,17 +37,21 @@ final class ElectionAnswer {
 
     /** Adds the table of a situation. */
     void show(String situation, List<MeasuredCase> cases) {
+        boolean isAllMeasured = cases.stream().allMatch(each -> sizes.stream().allMatch(each::isMeasuredAt));
         Table.Columns<MeasuredCase> table = Table.of(
-                        "", situation + ": messages on average, by the number of nodes n", cases)
+                        "",
+                        situation + ": messages on average, by the number of nodes n"
+                                + (isAllMeasured ? "" : "; * not simulated"),
+                        cases)
                 .words("", "algorithm", MeasuredCase::algorithm)
                 .words("", "closed form", each -> each.mean().formula());
         sizes.forEach(n -> table.numbers("", Numbers.grouped(n), each -> mean(each, n)));
         tables.add(table.build());
     }
 
-    private String mean(MeasuredCase each, int n) {
+    private static String mean(MeasuredCase each, int n) {
         double mean = each.mean().messages().applyAsDouble(n);
-        hasUnmeasured |= !each.isMeasuredAt(n);
+
         return Numbers.grouped(mean, mean < 100 && mean != StrictMath.rint(mean) ? 1 : 0)
                 + (each.isMeasuredAt(n) ? "" : "*");
     }
@@ -100,7 +103,7 @@ final class ElectionAnswer {
                 .collect(Collectors.joining(", "));
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
         if (!live.isEmpty()) {
-            sentences.add("Live nodes: " + live + "." + (hasUnmeasured ? " *\u00a0Not simulated." : ""));
+            sentences.add("Live nodes: " + live + ".");
         }
         return new Answer(sentences.addAll(conclusions).build(), tables.build());
     }
