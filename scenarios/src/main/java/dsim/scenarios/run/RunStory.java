@@ -84,7 +84,7 @@ final class RunStory {
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
         for (List<Period> periods : byRole()) {
             RoleChange first = periods.get(0).change();
-            String since = first.atNanos() == 0 ? "In all, " : "After " + time(first.atNanos()) + ", ";
+            String since = first.atNanos() == 0 ? "In all, " : "Apart from the start, ";
             total(periods, holders -> holders == 0, "gap")
                     .ifPresent(total -> sentences.add(since + "no node " + verb(first.role(), true) + total));
             if (periods.stream()
