@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * Checks that the {@linkplain Operation operations} of all clients are linearizable: each seems to take effect at one instant
  * between its begin and its end (M. Herlihy, J. Wing, ACM TOPLAS 12(3), 1990). The search is that of {@link HistorySearch}; the
  * keys of a map are searched one by one, since a history is linearizable if it is for each of them. A failure names a smallest
- * set of operations that contradict each other.
+ * set of operations that contradict each other. If there is none, but a search exceeds its limit, the verdict does not hold and
+ * was {@linkplain Verdict#evaluated evaluated} 0 times.
  */
 public final class Linearizable implements Expectation {
 
@@ -84,14 +85,14 @@ public final class Linearizable implements Expectation {
     @Override
     public Verdict verdict(long endNanos) {
         if (isEmpty()) {
-            return verdict(false, endNanos, TraceEvent.noNode(), "no operations of clients were recorded");
+            return verdict(false, 0, endNanos, "no operations of clients were recorded");
         }
+        boolean isUndecided = false;
         for (String key : calls.keySet()) {
             ImmutableList<HistorySearch.Call> history = ImmutableList.copyOf(calls.get(key));
             HistorySearch.Result result = HistorySearch.of(history);
-            if (result == HistorySearch.Result.UNDECIDED) {
-                return verdict(false, endNanos, TraceEvent.noNode(), "undecided: the search exceeds its limit");
-            } else if (result == HistorySearch.Result.CONTRADICTORY) {
+            isUndecided |= result == HistorySearch.Result.UNDECIDED;
+            if (result == HistorySearch.Result.CONTRADICTORY) {
                 ImmutableList<HistorySearch.Call> smallest = smallest(history);
                 HistorySearch.Call last = smallest.get(smallest.size() - 1);
                 return new Verdict(
@@ -111,15 +112,18 @@ public final class Linearizable implements Expectation {
                                 .collect(ImmutableList.toImmutableList()));
             }
         }
+        if (isUndecided) {
+            return verdict(false, 0, endNanos, "undecided: too many operations overlap for the search");
+        }
         return verdict(
                 true,
+                calls.size(),
                 endNanos,
-                TraceEvent.noNode(),
                 Numbers.counted(calls.size(), "operation") + (hasAnsweredRead() ? "" : ", but no read was answered"));
     }
 
-    private Verdict verdict(boolean holds, long atNanos, Address node, String explanation) {
-        return new Verdict(name, holds, calls.size(), atNanos, node, explanation, Optional.empty());
+    private Verdict verdict(boolean holds, long evaluated, long atNanos, String explanation) {
+        return new Verdict(name, holds, evaluated, atNanos, TraceEvent.noNode(), explanation, Optional.empty());
     }
 
     /** Removes ever smaller parts of a contradictory history, as long as the rest is contradictory. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LinearizableTest {
@@ -81,6 +82,19 @@ class LinearizableTest {
     @Test
     void failsWithoutOperations() {
         assertEquals("no operations of clients were recorded", check.verdict(0).explanation());
+    }
+
+    @Test
+    void aContradictionCountsAlthoughAnotherKeyIsUndecided() {
+        IntStream.range(0, 20).forEach(id -> write("a", id, "v" + id));
+        IntStream.range(0, 20).forEach(id -> done("a", id, Optional.empty()));
+        read("b", 1, Optional.empty());
+        assertEquals(0, check.verdict(nanos).evaluated());
+
+        emit("b", new Operation.Read(2, "y"));
+        done("b", 2, Optional.of(ONE));
+
+        assertTrue(check.verdict(nanos).explanation().startsWith("no order explains b read y -> 1"));
     }
 
     /** The oracle tries all orders. */

@@ -87,8 +87,11 @@ final class ProgramRun implements TraceSink {
 
     private RunResult completed(RunResult result) {
         Programs.Findings findings = programs.findings();
-        ImmutableList<Verdict> verdicts = checked(result);
-        boolean lacksEvidence = findings.edition().isAtLeast(ProgramSettings.Edition.THIRD)
+        boolean needsEvidence = findings.edition().isAtLeast(ProgramSettings.Edition.THIRD);
+        ImmutableList<Verdict> verdicts = checked(result).stream()
+                .map(each -> Claim.marked(each, needsEvidence && each.evaluated() == 0, each.isVerbatim()))
+                .collect(ImmutableList.toImmutableList());
+        boolean lacksEvidence = needsEvidence
                 ? verdicts.stream().anyMatch(verdict -> verdict.evaluated() == 0)
                 : findings.counts().containsKey(Programs.UNMATCHED_RULES);
         Status outcome = !verdicts.stream().allMatch(Verdict::holds)
@@ -135,13 +138,15 @@ final class ProgramRun implements TraceSink {
     }
 
     /** The verdicts with those of the checkers. These judge only a run that has reached its end. */
-    private ImmutableList<Verdict> checked(RunResult result) {
+    private List<Verdict> checked(RunResult result) {
         ImmutableList<ExpectationSpec> claims = result.scenario().claims();
         List<Verdict> verdicts = new ArrayList<>(result.verdicts());
         boolean isAborted = verdicts.size() > claims.size();
-        for (int i = 0; i < claims.size() && !isAborted; i++) {
+        for (int i = 0; i < claims.size(); i++) {
             Optional<Checker<?>> checker = Checker.of(claims.get(i));
-            if (checker.isPresent()) {
+            if (checker.isPresent() && isAborted) {
+                verdicts.set(i, Claim.marked(verdicts.get(i), true, true));
+            } else if (checker.isPresent()) {
                 Checker.Result said = call(checker.get(), result);
                 verdicts.set(
                         i,
@@ -157,7 +162,7 @@ final class ProgramRun implements TraceSink {
                                 true));
             }
         }
-        return ImmutableList.copyOf(verdicts);
+        return verdicts;
     }
 
     private Checker.Result call(Checker<?> checker, RunResult result) {

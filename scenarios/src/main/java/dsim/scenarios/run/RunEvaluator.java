@@ -48,6 +48,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -206,11 +207,14 @@ public final class RunEvaluator {
                     atEnd.min(),
                     atEnd.max(),
                     value -> ClaimText.observed(value, atEnd.measure().unit()));
-            return new Claim(bound, () -> false, false);
+            return new Claim(bound, verdict -> false, false);
         } else if (spec instanceof ExpectationSpec.History history) {
             Linearizable check = new Linearizable(name, history.model());
             boolean isOfPrograms = scenario.hasPrograms(); // among actors, an empty history is a failure
-            return new Claim(check, () -> check.isEmpty() ? isOfPrograms : !check.hasAnsweredRead(), isOfPrograms);
+            return new Claim(
+                    check,
+                    verdict -> check.isEmpty() ? isOfPrograms : !check.hasAnsweredRead() || verdict.evaluated() == 0,
+                    isOfPrograms);
         }
         throw new AssertionError("unhandled: " + spec);
     }
@@ -219,7 +223,7 @@ public final class RunEvaluator {
         Condition condition = check.condition(deployment(check.algorithm()), views);
         return new Claim(
                 expectation.apply(condition),
-                condition::isVacuous,
+                verdict -> condition.isVacuous(),
                 ProgramConfig.class.isAssignableFrom(check.algorithm().config()));
     }
 
@@ -275,7 +279,8 @@ public final class RunEvaluator {
         abort.map(Abort::verdict).ifPresent(all::add);
         ImmutableList<Verdict> verdicts = all.build();
         ImmutableSortedMap<String, Measured> measured = measured();
-        boolean lacksFacts = claims.stream().anyMatch(claim -> claim.isVacuous().getAsBoolean());
+        boolean lacksFacts = IntStream.range(0, claims.size())
+                .anyMatch(i -> claims.get(i).isVacuous().test(verdicts.get(i)));
         return new RunResult(
                 scenario,
                 outcome(verdicts, lacksFacts || ledger.isVacuous() || ledger.isIdleFrom(firstRandomFault)),
@@ -288,7 +293,7 @@ public final class RunEvaluator {
                 changes.stream().flatMap(each -> each.changes().stream()).collect(ImmutableList.toImmutableList()),
                 hasReport ? sections() : ImmutableList.of(),
                 theories.stream().flatMap(theory -> theory.get().stream()).collect(ImmutableList.toImmutableList()),
-                hasReport ? warnings(verdicts, measured) : Warnings.untested(lacksFacts ? verdicts : List.of()),
+                hasReport ? warnings(verdicts, measured) : Warnings.untested(verdicts),
                 abort.flatMap(Abort::thrown));
     }
 

@@ -244,8 +244,12 @@ public final class RunReport {
         int all = result.verdicts().size();
         long failed =
                 result.verdicts().stream().filter(verdict -> !verdict.holds()).count();
+        int untested = Warnings.untested(result.verdicts()).size();
         return unreachable.orElseGet(() -> switch (result.outcome()) {
-            case PASS -> all == 0 ? "there are no checks" : "all checks passed (" + all + ")";
+            case PASS ->
+                untested > 0
+                        ? "no check failed, but " + untested + " of " + all + " had nothing to judge"
+                        : all == 0 ? "there are no checks" : "all checks passed (" + all + ")";
             case FAIL -> failed + " of " + Numbers.counted(all, "check") + " failed";
             default ->
                 result.ledger().isVacuous()
@@ -258,7 +262,7 @@ public final class RunReport {
         return result.verdicts().stream()
                 .filter(verdict -> verdict.evaluated() == 0)
                 .findFirst()
-                .map(verdict -> "'" + verdict.name() + "' had nothing to judge (see the warnings)")
+                .map(verdict -> "'" + verdict.name() + "' has no verdict (see the warnings)")
                 .orElse(
                         result.metrics().containsKey(Programs.UNMATCHED_RULES)
                                 ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
@@ -267,7 +271,7 @@ public final class RunReport {
 
     /** Why a run of a scenario may be vacuous, as a clause. */
     public static String withoutEffect(Scenario scenario) {
-        return "a fault had no effect" + (scenario.hasPrograms() ? ", or a check had nothing to judge" : "");
+        return "a fault had no effect" + (scenario.claims().isEmpty() ? "" : ", or a check had nothing to judge");
     }
 
     /** The reason why a check passed or failed; for a failure also the last relevant event. */
@@ -438,7 +442,7 @@ public final class RunReport {
         for (Verdict verdict : result.verdicts()) {
             table.row(
                     verdict.holds(),
-                    result.outcome() == Status.VACUOUS && verdict.evaluated() == 0 ? "open" : verdict.holds(),
+                    verdict.holds() && verdict.evaluated() == 0 ? "open" : verdict.holds(),
                     verdict.name(),
                     new Value.Time(verdict.atNanos()),
                     verdict.node().equals(TraceEvent.noNode())

@@ -35,7 +35,7 @@ public record Correction(String owner, Revision revision) {
             TCP,
             new Revision(
                     5,
-                    "a check that had nothing to compare makes its run vacuous",
+                    "a check that had nothing to compare, or cannot decide, makes its run vacuous",
                     ImmutableSet.of("linearizable", "agreement", "same-order", "mutual-exclusion")));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */

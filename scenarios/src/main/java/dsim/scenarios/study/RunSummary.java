@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -66,6 +67,13 @@ public record RunSummary(
 
     public RunSummary withWarnings(ImmutableList<String> others) {
         return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, metrics, others);
+    }
+
+    /** The warning about the first check that has no verdict, if there is one. */
+    Optional<String> untested() {
+        return warnings.stream()
+                .filter(warning -> warning.contains("' was not tested: "))
+                .findFirst();
     }
 
     private static void put(ImmutableSortedMap.Builder<String, Double> metrics, String name, Measured measured) {

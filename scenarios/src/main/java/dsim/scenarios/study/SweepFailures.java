@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimaps;
 import dsim.document.Column;
 import dsim.document.Command;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
@@ -51,6 +52,22 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                         .limit(1)
                         .toList(),
                 "The first run that did not pass");
+    }
+
+    /** How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0. */
+    String untested(List<Run> runs) {
+        List<Run> lacking = runs.stream()
+                .filter(run -> run.summary().untested().isPresent())
+                .toList();
+        return lacking.stream()
+                .findFirst()
+                .map(run -> "In " + Numbers.grouped(lacking.size()) + " of " + Numbers.counted(runs.size(), "run")
+                        + ", a check has no verdict. With seed " + seed(run)
+                        + (valuesHeading().isEmpty()
+                                ? ""
+                                : " at " + run.at().point().label()) + ", "
+                        + run.summary().untested().orElseThrow() + ".")
+                .orElse("");
     }
 
     private Table each(List<Run> failures, String title) {
@@ -103,7 +120,9 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
 
     private String reason(RunSummary run) {
         return run.outcome() == Status.VACUOUS
-                ? RunReport.withoutEffect(plan.points().get(0).scenario())
+                ? run.untested()
+                        .orElseGet(() ->
+                                RunReport.withoutEffect(plan.points().get(0).scenario()))
                 : run.failed().stream()
                         .map(failure -> failure.check() + ": " + failure.says())
                         .collect(Collectors.joining("; "));

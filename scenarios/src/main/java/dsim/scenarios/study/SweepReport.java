@@ -207,15 +207,15 @@ public final class SweepReport {
                 .forEach(metric -> means.with(
                         Column.numbers("", metric, unit(metric)),
                         point -> point.mean(metric).map(MeanInterval::estimate)));
+        SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
                         trend(shown.get(0)),
+                        failures.untested(runs()),
                         SweepNotes.missing(
                                 points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
                         result.plan().seeds().hint())
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
-        return result.outcome() == Status.PASS
-                ? answer
-                : answer.showing(new SweepFailures(result.plan(), command).first(runs()));
+        return result.outcome() == Status.PASS ? answer : answer.showing(failures.first(runs()));
     }
 
     private String trend(String metric) {

@@ -57,6 +57,16 @@ class SweepCommandTest {
     }
 
     @Test
+    void countsTheRunsInWhichACheckHasNoVerdict() {
+        String late = "stop.at=3001ms";
+
+        shell.run("sweep", "own.yaml", "--vary", late + ",12s", "--seeds", "1..2")
+                .assertSays(0, "In 2 of 4 runs, a check has no verdict", "the run ended before the deadline");
+        shell.run("hunt", "own.yaml", "--set", late, "--seeds", "1..2").assertSays(5, "0 passed, 2 open");
+        shell.run("run", "own.yaml", "--set", late).assertSays(0, "1 of 1 had nothing to judge");
+    }
+
+    @Test
     void acceptsRangesOfSeeds() throws IOException {
         Files.writeString(
                 directory.resolve("students.csv"), "name,su-id\nAda;7,su:1234567\n\"Bob\",\"su:2345678\"\n\n");
