@@ -19,6 +19,9 @@ abstract class Descriptor {
     /** What they return for {@code EINTR}. The JDK then finds that another thread has closed the socket. */
     static final int INTERRUPTED = -3;
 
+    /** The default hard limit of Linux, to which a JVM raises its own. */
+    private static final int OPEN_MAX = 4096;
+
     private static final Map<Integer, Descriptor> OPEN = new HashMap<>();
     private static int lastNumber = 1 << 24;
 
@@ -32,9 +35,16 @@ abstract class Descriptor {
     abstract boolean isWritable();
 
     /** Returns a new number for this. */
-    final int open() {
+    final int open() throws SocketException {
+        requireRoom();
         OPEN.put(++lastNumber, this);
         return lastNumber;
+    }
+
+    static void requireRoom() throws SocketException {
+        if (OPEN.size() >= OPEN_MAX) {
+            throw new SocketException("Too many open files");
+        }
     }
 
     static @Nullable Descriptor find(int number) {

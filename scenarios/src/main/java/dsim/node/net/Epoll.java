@@ -42,7 +42,7 @@ public final class Epoll extends Descriptor {
     }
 
     @Hook(at = BODY, of = CALLS + "create")
-    public static int create() {
+    public static int create() throws IOException {
         return new Epoll().open();
     }
 

@@ -89,7 +89,7 @@ public final class Polling {
 
     /** The numbers of both ends. */
     @Hook(at = BODY, of = "sun/nio/ch/IOUtil.makePipe")
-    public static long openAlarm() {
+    public static long openAlarm() throws IOException {
         Alarm alarm = new Alarm();
         return (long) alarm.open() << Integer.SIZE | alarm.open();
     }

@@ -32,7 +32,7 @@ public final class SocketCalls {
     private SocketCalls() {}
 
     @Hook(at = BODY, of = NET + "socket0")
-    public static int socket(boolean prefersIpv6, boolean isStream, boolean reusesAddress) {
+    public static int socket(boolean prefersIpv6, boolean isStream, boolean reusesAddress) throws IOException {
         Endpoint socket = isStream ? new TcpSocket() : new UdpSocket();
         socket.options.put(StandardSocketOptions.SO_REUSEADDR, reusesAddress);
         return socket.open();
@@ -64,6 +64,7 @@ public final class SocketCalls {
         if (status != 0) {
             return status;
         }
+        Descriptor.requireRoom(); // otherwise the connection stays in the queue
         TcpSocket connection = listener.takeAccepted();
         PrivateField.DESCRIPTOR_NUMBER.setInt(accepted, connection.open());
         remote[0] = requireNonNull(connection.remote);

@@ -164,6 +164,14 @@ class JavaProgramsIT {
                 1, "java.lang.NumberFormatException: For input string: \"x\" at Main.java:1", "Main.java:2: busy loop");
     }
 
+    /** The message is that of a JVM with {@code ulimit -n 4096}. */
+    @Test
+    void hasALimitOfDescriptors() throws IOException {
+        lab.runMain("for (int i = 0; i < 5000; i++) new ServerSocket(0).close(); System.out.println(\"closed\");"
+                        + " while (true) new DatagramSocket();")
+                .assertSays(1, "closed", "SocketException: Too many open files");
+    }
+
     @Test
     void reportsAHangWithItsLine() throws IOException {
         Shell.Said said = lab.runMain("""
