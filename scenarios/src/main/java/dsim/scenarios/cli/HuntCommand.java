@@ -8,6 +8,7 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.ManyRunsOptions;
+import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -17,8 +18,10 @@ import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
 import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.study.RunExecutor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -105,7 +108,10 @@ final class HuntCommand implements Callable<Integer> {
                             console,
                             Shrinker.explicit(draft, hunt.scenarioOf(seed), "hunt"),
                             "hunt-" + hunt.scenario().name() + "-" + seed,
-                            interruption));
+                            interruption))
+                    .or(() -> result.firstOpen()
+                            .filter(seed -> result.failures().isEmpty() && !interruption.isWanted())
+                            .map(seed -> writeOpen(draft, hunt.scenarioOf(seed))));
             Document document = new HuntReport(
                             result,
                             Stream.concat(difference.stream(), miss.stream()).collect(ImmutableList.toImmutableList()))
@@ -117,5 +123,14 @@ final class HuntCommand implements Callable<Integer> {
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
+    }
+
+    /** The seed alone does not repeat a run with variations or aimed faults. */
+    private FailureFiles.Written writeOpen(ScenarioDraft draft, Scenario open) {
+        String file = "hunt-" + open.name() + "-" + open.seed() + "-open.yaml";
+        String question = "Why is this run open? Found by hunt in " + open.name() + ".";
+        ResultFile.at(console, Path.of(file))
+                .write(Shrinker.listed(draft, open, question).text());
+        return new FailureFiles.Written(ImmutableList.of(), console.call().with("run", file, "--narrate"));
     }
 }

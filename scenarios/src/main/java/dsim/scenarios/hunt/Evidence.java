@@ -10,6 +10,7 @@ import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunResult;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,9 @@ public record Evidence(String lack, boolean isCalm, ImmutableSet<String> ended, 
         private final Set<String> ended = new LinkedHashSet<>();
         private final Set<String> blocked = new LinkedHashSet<>();
 
+        /** A server also exits with 0 if its last thread dies. */
+        private final Set<Address> haveRaised = new HashSet<>();
+
         @Override
         public void onStep(Address node, boolean hasDeadline) {
             if (hasDeadline) {
@@ -45,9 +49,11 @@ public record Evidence(String lack, boolean isCalm, ImmutableSet<String> ended, 
         public void on(TraceEvent event) {
             if (event.subject() instanceof ProgramObservation.Exited exited) {
                 blocked.remove(event.node().host());
-                if (exited.status() == 0) {
+                if (exited.status() == 0 && !haveRaised.contains(event.node())) {
                     ended.add(event.node().host());
                 }
+            } else if (event.subject() instanceof ProgramObservation.Raised) {
+                haveRaised.add(event.node());
             } else if (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.PAUSE) {
                 blocked.remove(event.node().host());
             }
@@ -73,9 +79,9 @@ public record Evidence(String lack, boolean isCalm, ImmutableSet<String> ended, 
                 .filter(fault -> fault.isIdle() && faults.size() == planned)
                 .map(fault -> "the fault '" + fault.entry().text() + "' had no effect");
         return new Evidence(
-                result.outcome() == Status.VACUOUS
-                        ? Stream.concat(untested, idle).findFirst().orElse("")
-                        : "",
+                result.outcome() == Status.FAIL
+                        ? ""
+                        : Stream.concat(untested, idle).findFirst().orElse(""),
                 result.ledger().isIdleFrom(planned),
                 ImmutableSet.copyOf(endings.ended),
                 ImmutableSet.copyOf(endings.blocked));

@@ -67,6 +67,10 @@ public record Hunt(
         public Optional<Seed> firstFailing() {
             return failures.isEmpty() ? Optional.empty() : Optional.of(hunt.seed(failures.firstKey()));
         }
+
+        public Optional<Seed> firstOpen() {
+            return open.keySet().stream().findFirst().map(hunt::seed);
+        }
     }
 
     /**

@@ -123,19 +123,23 @@ public final class Shrinker {
 
     /** As {@link #explicit(ScenarioDraft, Seed, String)}, with the scenario of the seed, whose faults may be {@linkplain Aim aimed}. */
     public static Failing explicit(ScenarioDraft draft, Scenario scenario, String finder) {
-        Seed seed = scenario.seed();
-        ScenarioDraft explicit = draft.with("seed", seed.toString())
+        ScenarioDraft explicit = listed(
+                draft, scenario, "Why does this scenario fail? Found by " + finder + " in " + scenario.name() + ".");
+        RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
+        Failure failure = Failure.of(result).orElseThrow(() -> new NotRepeatedException(scenario.seed()));
+        return new Failing(explicit, result, failure, draft.list(FAULTS).size());
+    }
+
+    /** The draft with the seed, the faults and the requests of one of its scenarios, and another question. */
+    public static ScenarioDraft listed(ScenarioDraft draft, Scenario scenario, String question) {
+        ScenarioDraft explicit = draft.with("seed", scenario.seed().toString())
                 .withDrawnFaults(scenario)
                 .withDrawnRequests(scenario)
                 .withoutSentences();
         for (String key : ImmutableList.of("scenario", "question", "expected", "measure", "sweep")) {
             explicit = explicit.with(key, "");
         }
-        explicit = explicit.with(
-                "question", "Why does this scenario fail? Found by " + finder + " in " + scenario.name() + ".");
-        RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
-        Failure failure = Failure.of(result).orElseThrow(() -> new NotRepeatedException(seed));
-        return new Failing(explicit, result, failure, draft.list(FAULTS).size());
+        return explicit.with("question", question);
     }
 
     /**

@@ -230,10 +230,21 @@ final class Leaders implements RoleTracker {
                 exited);
     }
 
+    /** Whom a node follows although none leads, as a further clause. The rules may have missed who that is. */
+    private String namedLeader(Map<Address, String> opinions) {
+        return opinions.entrySet().stream()
+                .filter(each -> !List.of(WatchRule.NONE, WatchRule.OTHER).contains(each.getValue()))
+                .findFirst()
+                .map(each -> ", but " + each.getKey().host() + " follows " + each.getValue()
+                        + (nodeOf(each.getValue()).isPresent() ? "" : ", and no rule has given a node that 'id'"))
+                .orElse("");
+    }
+
     private Optional<Objection> objection(List<Address> leaders, Map<Address, String> opinions) {
-        if (leaders.size() != 1) {
-            return Optional.of(
-                    new Objection(leaders.isEmpty() ? TraceEvent.noNode() : leaders.get(1), description(leaders)));
+        if (leaders.isEmpty()) {
+            return Optional.of(new Objection(TraceEvent.noNode(), description(leaders) + namedLeader(opinions)));
+        } else if (leaders.size() > 1) {
+            return Optional.of(new Objection(leaders.get(1), description(leaders)));
         }
         Address leader = leaders.get(0);
         String leaderId = ids.get(leader);

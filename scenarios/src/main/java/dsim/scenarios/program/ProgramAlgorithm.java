@@ -85,7 +85,9 @@ public final class ProgramAlgorithm {
                     .check(
                             "mutual-exclusion",
                             "no lock ever has two holders; a crash releases it",
-                            run -> Property.mutualExclusion())
+                            run -> run.config().edition().isAtLeast(ProgramSettings.Edition.THIRD)
+                                    ? new LateReleases()
+                                    : Property.mutualExclusion())
                     .metric(
                             "election.messages",
                             MetricDefinition.Unit.COUNT,

@@ -56,7 +56,8 @@ class GradeIT {
                         "after the line 'giving up'",
                         "ute open did not start",
                         "2 of 4 students passed, 2 open");
-        lab.dsim("hunt s.yaml --seeds 1..8 --set nodes.p.folder=hal").assertSays(5, " open, 0 failed", "p hangs");
+        lab.dsim("hunt s.yaml --seeds 1..8 --set nodes.p.folder=hal")
+                .assertSays(5, " open, 0 failed", "p hangs", "-open.yaml --narrate");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,8 @@ class ProgramFactsIT {
         lab.run(scenario.replace("LATER", "hello").replace("NAME", "other"))
                 .assertSays(1, "p1 has named no leader since p3 went down");
         lab.dsim(EARLIER).assertSays(5, "passed finally leader-agreed");
+        lab.run(scenario.replace("NAME", "$1").replace("is me", "wins"))
+                .assertSays(1, "no node leads, but p1 follows 3, and no rule has given a node that 'id'");
         lab.run(scenario.replace("LATER", "boss is 2").replace("NAME", "other"))
                 .assertSays(0, "'unknown' matched no line");
     }
@@ -87,6 +90,32 @@ class ProgramFactsIT {
                 .assertSays(5, "no node ever led");
         lab.run(nodes.replace("RULE", "id: $1") + "[{eventually: {prints: A}, after: crash}]")
                 .assertSays(5, "there was no crash");
+        lab.run(nodes.replace("RULE", "id: $1") + "[{at: end, metric: election.messages, min: 1}]")
+                .assertSays(5, "was not tested: it was 0");
+        lab.run(nodes.replace("RULE", "id: $1") + "[{at: end, metric: election.messages, max: 0}]")
+                .assertSays(0);
+    }
+
+    @Test
+    void aHistoryThatTheSearchCannotDecideIsOpen() throws IOException {
+        lab.write("a.py", """
+            for word in 'put', 'end':
+                for n in range(20): print(word, n)
+            print('get 0\\nend 0')
+            """);
+        lab.run("""
+            nodes:
+              p:
+                python: a.py
+                watch:
+                  - {line: 'put (.*)', begin: put, value: $1, op: $1}
+                  - {line: 'get (.*)', begin: get, op: $1}
+                  - {line: 'end (.*)', end: none, op: $1}
+            expect: [{linearizable: register}]
+            """).assertSays(5, "undecided");
+
+        lab.dsim("hunt s.yaml --seeds 1").assertSays(5, "1 open, 0 failed", "undecided");
+        lab.dsim("grade s.yaml . --seeds 1 --details").assertSays(5, "undecided");
     }
 
     @Test
@@ -110,6 +139,72 @@ class ProgramFactsIT {
         lab.run(nodes.replace("RULES", "{sends: VIC, decide: x}") + "[{always: agreement}]")
                 .assertSays(5, "matched no sent message of group p; nearest: 'p3->p1 Victory'");
         lab.run(nodes.replace("RULES", "{sends: A, line: B, decide: x}") + "[]").assertSays(2, "exactly one of");
+    }
+
+    @Test
+    void rulesAndCheckersReadTheSameMessagesHoweverWritesArrive() throws IOException {
+        lab.write("a.py", """
+            listener = socket.create_server(('localhost', 7000))
+            kept = [listener.accept() for _ in range(2)]
+            time.sleep(99)
+            """);
+        lab.write("b.py", """
+            plain, http = (socket.create_connection(('localhost', 7000)) for _ in range(2))
+            plain.send(b'SET value=10;'), plain.send(b'SET value=20;')
+            http.send(b'POST /set HTTP/1.1\\r\\n\\r\\n'), http.send(b'value=30;')
+            time.sleep(99)
+            """);
+        lab.write("c.py", """
+            def check(run):
+                assert [(m.type, m.content[-3:], m.arrived > 0) for m in run.messages] == [
+                    ('SET', '10;', True), ('SET', '20;', True), ('set', '30;', True)]
+            """);
+
+        for (String writes : List.of("whole", "split", "merged")) {
+            lab.run("""
+                nodes:
+                  a: {python: a.py, watch: [{receives: SET, content: '=(..);', deliver: $1}]}
+                  b: {python: b.py, writes: %s, watch: [{sends: SET, content: '=(..);', deliver: $1}]}
+                expect: [{finally: exactly-once}, {finally: {checker: c.py}}]
+                """.formatted(writes)).assertSays(0, "2 nodes stayed up and delivered 3 messages once");
+        }
+    }
+
+    @Test
+    void aSwitchBeforeTheLineOfAReleaseIsNoOverlap() throws IOException {
+        lab.write("a.py", """
+            me, s = int(sys.argv[1]), socket.socket(type=socket.SOCK_DGRAM)
+            s.bind(('localhost', 7000 + me))
+            threading.Thread(target=time.sleep, args=[99]).start()
+            time.sleep(me)
+            while me == 2 or s.recv(9):
+                print('enter'), time.sleep(1)
+                s.sendto(b'TOKEN', ('localhost', 7003 - int(sys.argv[1])))
+                time.sleep(float(sys.argv[2])) if sys.argv[2] != '0' else None
+                print('leave')
+                me = 0
+            """);
+        lab.write("s.yaml", """
+            stop: {at: 9s}
+            nodes: {p: {python: 'a.py {n} 0', count: 2, watch: [{line: enter, acquire: x}, {line: leave, release: x}]}}
+            expect: [{always: mutual-exclusion}]
+            """);
+        String hunt = "hunt s.yaml --seeds 1..6 --no-shrink";
+
+        lab.dsim(hunt).assertSays(0);
+        lab.dsim(hunt + " --set nodes.p.edition=2").assertSays(1, "still held it");
+        lab.write("s.yaml", Files.readString(lab.directory().resolve("s.yaml")).replace("{n} 0", "{n} 0.5"));
+        lab.dsim(hunt).assertSays(1, "6 failed");
+    }
+
+    @Test
+    void aServerThatDiesWithSomeSeedsDoesNotHangWithOthers() throws IOException {
+        lab.write(
+                "a.py",
+                "threading.Thread(target=lambda: 1 / random.randrange(2) and threading.Event().wait()).start()");
+        lab.write("s.yaml", "stop: {at: 9s}\nnodes: {p: {python: a.py}}");
+
+        lab.dsim("hunt s.yaml --seeds 1..6 --no-shrink").assertSays(1, "3 passed, 3 failed");
     }
 
     /** The errors are those of Linux with {@code ulimit -n 1024}. */

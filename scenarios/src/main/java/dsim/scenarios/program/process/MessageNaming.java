@@ -125,8 +125,8 @@ final class MessageNaming {
     }
 
     /** The two parts of a write. The first has the type of the whole. */
-    ImmutableList<Payload> split(byte[] bytes, int cut) {
-        Payload whole = of(bytes, false);
+    static ImmutableList<Payload> split(Payload whole, int cut) {
+        byte[] bytes = whole.bytes().toByteArray();
         Payload first = Payloads.of(Arrays.copyOf(bytes, cut), false);
         Payload rest = Payloads.of(Arrays.copyOfRange(bytes, cut, bytes.length), false);
         return ImmutableList.of(

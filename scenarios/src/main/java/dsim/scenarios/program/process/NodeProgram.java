@@ -41,7 +41,7 @@ final class NodeProgram implements Program {
         this.node = node;
         this.machine = machine;
         this.process = new NodeConnection(run.start(node, expand(node.config().command()), setup()), STEP_LIMIT);
-        this.sockets = new SocketCalls(machine, process, run.writes(node), run.naming(node));
+        this.sockets = new SocketCalls(run, node, machine, process);
         this.output = new ProgramOutput(run, node, machine, this::expand);
         node.config().input().forEach(this::type);
     }

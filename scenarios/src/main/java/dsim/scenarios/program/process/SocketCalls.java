@@ -1,5 +1,7 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.codec.Transport;
 import dsim.document.Numbers;
@@ -27,23 +29,28 @@ final class SocketCalls {
     private final NodeConnection process;
     private final Function<Address, ProgramSettings.Writes> writesTo;
     private final MessageNaming naming;
+    private final Traffic traffic;
+
+    /** Whether rules and checkers read the same messages however writes arrive, as they do since edition 3. */
+    private final boolean keepsMessages;
 
     /** The writes of this step that are to be merged, by socket. */
     private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
 
+    /** The same writes one by one, unless they are the parts of an HTTP message. */
+    private final ListMultimap<Integer, Payload> merged = ArrayListMultimap.create();
+
     private int messages;
     private long bytesSent;
 
-    SocketCalls(
-            Machine machine,
-            NodeConnection process,
-            Function<Address, ProgramSettings.Writes> writesTo,
-            MessageNaming naming) {
+    SocketCalls(RunState run, ProgramNode node, Machine machine, NodeConnection process) {
         this.machine = machine;
         this.untracedHost = machine.host();
         this.process = process;
-        this.writesTo = writesTo;
-        this.naming = naming;
+        this.writesTo = run.writes(node);
+        this.naming = run.naming(node);
+        this.traffic = run.traffic();
+        this.keepsMessages = node.config().edition().isAtLeast(ProgramSettings.Edition.THIRD);
     }
 
     void report(SocketEvent event) {
@@ -191,16 +198,32 @@ final class SocketCalls {
 
     private void write(int socket, byte[] bytes) {
         ProgramSettings.Writes writes = writesTo.apply(untracedHost.peerOf(socket));
-        boolean isHttp =
-                writes == ProgramSettings.Writes.WHOLE && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
+        boolean isHttp = (keepsMessages || writes == ProgramSettings.Writes.WHOLE)
+                && !merged.containsKey(socket)
+                && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
         if (isHttp || writes == ProgramSettings.Writes.MERGED) {
             held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
-        } else if (writes == ProgramSettings.Writes.SPLIT && bytes.length > 1) {
-            int cut = 1 + machine.random("splits").below(bytes.length - 1);
-            naming.split(bytes, cut).forEach(part -> write(socket, part));
+            if (keepsMessages && !isHttp) {
+                merged.put(socket, naming.of(bytes, false));
+            }
         } else {
-            write(socket, naming.of(bytes, false));
+            send(socket, bytes);
         }
+    }
+
+    private void send(int socket, byte[] bytes) {
+        Payload whole = naming.of(bytes, false);
+        if (writesTo.apply(untracedHost.peerOf(socket)) == ProgramSettings.Writes.SPLIT && bytes.length > 1) {
+            List<Payload> parts =
+                    MessageNaming.split(whole, 1 + machine.random("splits").below(bytes.length - 1));
+            traffic.readAs(parts.get(0), List.of());
+            traffic.readAs(parts.get(1), List.of(whole));
+            parts.forEach(part -> write(socket, part));
+            return;
+        } else if (merged.containsKey(socket)) {
+            traffic.readAs(whole, merged.removeAll(socket));
+        }
+        write(socket, whole);
     }
 
     private void write(int socket, Payload payload) {
@@ -209,7 +232,7 @@ final class SocketCalls {
 
     /** Sends the merged writes. */
     void flush() {
-        held.forEach((socket, bytes) -> write(socket, naming.of(bytes.toByteArray(), false)));
+        held.forEach((socket, bytes) -> send(socket, bytes.toByteArray()));
         held.clear();
     }
 }

@@ -2,6 +2,9 @@ package dsim.scenarios.program.process;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MapMaker;
 import com.google.common.collect.Sets;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Message;
@@ -13,11 +16,11 @@ import dsim.trace.TraceSink;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * The messages of a run that rules or checkers read. A sink must not cause events, so the messages of a node wait here until its
@@ -32,7 +35,10 @@ final class Traffic implements TraceSink {
 
     private final Map<String, Deque<Unread>> unread = new HashMap<>();
     private final boolean keepsAll;
-    private final Map<Long, Checker.Sent> all = new LinkedHashMap<>();
+    private final ListMultimap<Long, Checker.Sent> all = LinkedListMultimap.create();
+
+    /** The writes that end in a payload which was split or merged. Payloads are compared by identity. */
+    private final Map<Object, List<Payload>> writes = new MapMaker().weakKeys().makeMap();
 
     Traffic(List<ProgramNode> nodes, boolean keepsAll) {
         this.keepsAll = keepsAll;
@@ -51,17 +57,31 @@ final class Traffic implements TraceSink {
         }
         Deque<Unread> ofNode = unread.get(event.node().host());
         if (ofNode != null) {
-            ofNode.add(new Unread(isSent ? WatchRule.Source.SENDS : WatchRule.Source.RECEIVES, message(event, isSent)));
+            messages(event, isSent)
+                    .forEach(each ->
+                            ofNode.add(new Unread(isSent ? WatchRule.Source.SENDS : WatchRule.Source.RECEIVES, each)));
         }
         if (keepsAll && isSent) {
-            all.put(event.message(), new Checker.Sent(event.timeNanos(), OptionalLong.empty(), message(event, true)));
+            messages(event, true)
+                    .forEach(each ->
+                            all.put(event.message(), new Checker.Sent(event.timeNanos(), OptionalLong.empty(), each)));
         } else if (keepsAll) {
-            all.computeIfPresent(event.message(), (id, sent) -> sent.arrivedAt(event.timeNanos()));
+            all.get(event.message()).replaceAll(sent -> sent.arrivedAt(event.timeNanos()));
         }
     }
 
-    private static Message message(TraceEvent event, boolean isSent) {
-        Object subject = event.subject();
+    /** Lets rules and checkers read these writes in place of a payload that is going to be sent. */
+    void readAs(Payload payload, List<Payload> ofProgram) {
+        writes.put(payload, ofProgram);
+    }
+
+    private Stream<Message> messages(TraceEvent event, boolean isSent) {
+        List<?> written = writes.get(event.subject());
+        return (written == null ? Stream.of(event.subject()) : written.stream())
+                .map(each -> message(event, isSent, each));
+    }
+
+    private static Message message(TraceEvent event, boolean isSent, Object subject) {
         return new Message(
                 (isSent ? event.node() : event.peer()).host(),
                 (isSent ? event.peer() : event.node()).host(),
