@@ -23,7 +23,7 @@ final class Description {
     /** The bytes by which dsim recognizes the message. */
     private static final int PREFIX_BYTES = 4096;
 
-    private static final int TEXT_MAX = 200;
+    private static final int TEXT_MAX = 2000;
     private static final int DEPTH_MAX = 2;
 
     private final String type;

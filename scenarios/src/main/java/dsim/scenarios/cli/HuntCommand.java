@@ -18,6 +18,7 @@ import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
 import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.study.RunExecutor;
@@ -114,7 +115,9 @@ final class HuntCommand implements Callable<Integer> {
                             .map(seed -> writeOpen(draft, hunt.scenarioOf(seed))));
             Document document = new HuntReport(
                             result,
-                            Stream.concat(difference.stream(), miss.stream()).collect(ImmutableList.toImmutableList()))
+                            Stream.of(difference, miss, shortLatency(draft, result))
+                                    .flatMap(Optional::stream)
+                                    .collect(ImmutableList.toImmutableList()))
                     .document(
                             failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
                             interruption.isWanted())
@@ -123,6 +126,19 @@ final class HuntCommand implements Callable<Integer> {
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
+    }
+
+    /** A warning if a hunt among programs has found nothing on the default network. */
+    private static Optional<String> shortLatency(ScenarioDraft draft, Hunt.Result result) {
+        Scenario scenario = result.hunt().scenario();
+        return result.failures().isEmpty()
+                        && scenario.hasPrograms()
+                        && draft.get("network").isEmpty()
+                        && scenario.groups().stream().mapToInt(Group::size).sum() > 1
+                ? Optional.of(
+                        "on the default network, nearly all messages take less than 1 ms. To try more orders of them, add"
+                                + " --set network.latency=1ms..20ms")
+                : Optional.empty();
     }
 
     /** The seed alone does not repeat a run with variations or aimed faults. */

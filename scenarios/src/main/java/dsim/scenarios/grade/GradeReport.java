@@ -131,7 +131,10 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                         + mark.need().map(GradeReport::need).orElse("")
                         + alsoExits;
             case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
-                kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + alsoExits;
+                kind
+                        + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "")
+                        + mark.need().map(GradeReport::need).orElse("")
+                        + alsoExits;
             case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + alsoExits;
             case NO_PROGRAM, OTHER_FILES, BROKEN, NOT_STARTED -> kind.toString();
         };

@@ -32,8 +32,7 @@ public record GradedRun(RunSummary summary) {
         /** The components of {@link Evidence}. */
         LACK,
         CALM,
-        ENDED,
-        BLOCKED;
+        ENDING;
 
         private String prefix() {
             return "[" + name() + "] ";
@@ -51,8 +50,7 @@ public record GradedRun(RunSummary summary) {
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(run.warnings());
         incidents.forEach((note, text) -> warnings.add(note.prefix() + text));
         warnings.add(Note.LACK.prefix() + evidence.lack(), Note.CALM.prefix() + evidence.isCalm());
-        evidence.ended().forEach(node -> warnings.add(Note.ENDED.prefix() + node));
-        evidence.blocked().forEach(node -> warnings.add(Note.BLOCKED.prefix() + node));
+        evidence.endings().forEach((node, ending) -> warnings.add(Note.ENDING.prefix() + node + " " + ending));
         return new GradedRun(run.withWarnings(warnings.build()));
     }
 
@@ -87,7 +85,12 @@ public record GradedRun(RunSummary summary) {
 
     Evidence evidence() {
         return new Evidence(
-                note(Note.LACK).orElse(""), notes(Note.CALM).contains("true"), notes(Note.ENDED), notes(Note.BLOCKED));
+                note(Note.LACK).orElse(""),
+                notes(Note.CALM).contains("true"),
+                notes(Note.ENDING).stream()
+                        .map(note -> note.split(" ", 2))
+                        .collect(ImmutableMap.toImmutableMap(
+                                words -> words[0], words -> Evidence.Ending.valueOf(words[1]))));
     }
 
     /** An incident of a run that has not passed. */

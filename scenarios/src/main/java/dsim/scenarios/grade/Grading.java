@@ -70,8 +70,11 @@ public final class Grading {
     public Optional<Mark> mark(Submission submission, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(submission, variations, plan.seeds());
-            ImmutableList<Variation> needed =
-                    mark.finding().kind() == Mark.Kind.FAILED_CHECK ? needed(mark) : ImmutableList.of();
+            Mark.Finding finding = mark.finding();
+            boolean isShownByRun = finding.kind() == Mark.Kind.FAILED_CHECK
+                    || finding.kind() == Mark.Kind.UNTESTED
+                            && mark.runs().get(finding.run()).summary().outcome() == Status.VACUOUS;
+            ImmutableList<Variation> needed = isShownByRun ? needed(mark) : ImmutableList.of();
             if (needed.isEmpty()) {
                 return Optional.of(mark);
             }

@@ -9,7 +9,9 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
@@ -19,11 +21,15 @@ final class Incidents implements TraceSink {
     private static final Pattern DEFECT = Pattern.compile(
             "(?:Syntax|Indentation|Tab|Name|UnboundLocal|Attribute|ZeroDivision)Error|(?:java\\.lang\\.)?NullPointerException");
 
+    /** Many programs reject their command line with status 0. */
+    private static final Pattern USAGE = Pattern.compile("(?i)\\busage\\b|argument");
+
     private static final int QUOTED = 160;
 
     private final ImmutableSet<Address> ofTeacher;
     private final Map<Address, Long> startedAtNanos = new HashMap<>();
     private final Map<Address, ProgramObservation> lastWords = new HashMap<>();
+    private final Set<Address> showUsage = new HashSet<>();
     private final Map<GradedRun.Note, String> first = new EnumMap<>(GradedRun.Note.class);
 
     Incidents(ImmutableSet<Address> ofTeacher) {
@@ -43,7 +49,11 @@ final class Incidents implements TraceSink {
             }
         } else if (event.subject() instanceof ProgramObservation.Printed printed) {
             lastWords.put(node, printed);
-        } else if (event.subject() instanceof ProgramObservation.Exited exited && exited.status() != 0) {
+            if (USAGE.matcher(printed.line()).find()) {
+                showUsage.add(node);
+            }
+        } else if (event.subject() instanceof ProgramObservation.Exited exited
+                && (exited.status() != 0 || showUsage.contains(node) && isAtStart(node, event.timeNanos()))) {
             first.putIfAbsent(
                     kindOfExit(node, event.timeNanos()),
                     node.host() + " exited with status " + exited.status() + lastWords(node));
@@ -53,13 +63,17 @@ final class Incidents implements TraceSink {
     private GradedRun.Note kindOfExit(Address node, long atNanos) {
         if (ofTeacher.contains(node)) {
             return GradedRun.Note.TEACHER;
-        } else if (startedAtNanos.getOrDefault(node, -1L) != atNanos) {
+        } else if (!isAtStart(node, atNanos)) {
             return GradedRun.Note.GAVE_UP;
         }
         return lastWords.get(node) instanceof ProgramObservation.Raised raised
                         && DEFECT.matcher(raised.exception()).lookingAt()
                 ? GradedRun.Note.BROKEN
                 : GradedRun.Note.NOT_STARTED;
+    }
+
+    private boolean isAtStart(Address node, long atNanos) {
+        return startedAtNanos.getOrDefault(node, -1L) == atNanos;
     }
 
     private String lastWords(Address node) {

@@ -3,6 +3,7 @@ package dsim.scenarios.grade;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
 import dsim.document.Status;
 import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.program.NotStartedException;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * @param variations those that the seeds drew
  * @param runs in the order of the seeds; they end early where further seeds would tell nothing new
  * @param obstacle why the next run had no result
- * @param need the variations without which the first failing seed does not fail
+ * @param need the variations without which the first failing or untested seed passes
  */
 public record Mark(
         Submission submission,
@@ -93,7 +94,7 @@ public record Mark(
     /** The first reason that applies. */
     public Finding finding() {
         boolean hasOtherWording = hasOtherWording();
-        ImmutableSet<String> ending = ending();
+        ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
         return submission
                 .lack()
                 .map(lack -> new Finding(lack.hasPrograms() ? Kind.OTHER_FILES : Kind.NO_PROGRAM, 0, lack.text()))
@@ -159,7 +160,7 @@ public record Mark(
         return runs.stream().allMatch(GradedRun::missesFacts);
     }
 
-    private ImmutableSet<String> ending() {
+    private ImmutableSetMultimap<String, Evidence.Ending> ending() {
         return Evidence.ending(runs.stream().map(GradedRun::evidence));
     }
 
@@ -179,7 +180,7 @@ public record Mark(
 
     /** How many runs have neither passed nor failed. */
     long openRuns() {
-        ImmutableSet<String> ending = ending();
+        ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
         return runs.stream()
                         .filter(run -> run.summary().outcome() == Status.FAIL
                                 || run.evidence().doubt(ending).isPresent())

@@ -1,7 +1,10 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
@@ -10,8 +13,10 @@ import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunResult;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,42 +26,61 @@ import java.util.stream.Stream;
  *
  * @param lack why a check or a planned fault has shown nothing; empty if all have
  * @param isCalm whether there were random faults, and none had an effect
- * @param ended the nodes whose programs have ended by themselves
- * @param blocked the nodes whose programs wait without a timeout at the end
+ * @param endings those of the programs by their nodes, except after an error, a crash or a pause
  */
-public record Evidence(String lack, boolean isCalm, ImmutableSet<String> ended, ImmutableSet<String> blocked)
-        implements Serializable {
+public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending> endings) implements Serializable {
+
+    /** The state of a program at the end of a run. */
+    public enum Ending {
+        /** It has exited with status 0 in the first half of the run, before any node crashed. So it is meant to end, and has time to. */
+        FINISHED,
+        /** It has exited with status 0 otherwise. */
+        EXITED,
+        /** All its threads wait without a timeout. */
+        BLOCKED,
+        RUNNING
+    }
 
     /** Follows which programs end, and which wait. */
     public static final class Endings implements StepListener {
 
-        private final Set<String> ended = new LinkedHashSet<>();
-        private final Set<String> blocked = new LinkedHashSet<>();
+        private final Map<String, Ending> byNode = new LinkedHashMap<>();
+        private final Map<String, Long> finishedAtNanos = new HashMap<>();
 
         /** A server also exits with 0 if its last thread dies. */
-        private final Set<Address> haveRaised = new HashSet<>();
+        private final Set<String> haveRaised = new HashSet<>();
+
+        private boolean hasCrash;
 
         @Override
         public void onStep(Address node, boolean hasDeadline) {
-            if (hasDeadline) {
-                blocked.remove(node.host());
-            } else {
-                blocked.add(node.host());
-            }
+            byNode.put(node.host(), hasDeadline ? Ending.RUNNING : Ending.BLOCKED);
         }
 
         @Override
         public void on(TraceEvent event) {
-            if (event.subject() instanceof ProgramObservation.Exited exited) {
-                blocked.remove(event.node().host());
-                if (exited.status() == 0 && !haveRaised.contains(event.node())) {
-                    ended.add(event.node().host());
+            String node = event.node().host();
+            if (event.subject() instanceof ProgramObservation.Raised) {
+                haveRaised.add(node);
+            } else if (event.subject() instanceof ProgramObservation.Exited exited) {
+                byNode.remove(node);
+                if (exited.status() == 0 && !haveRaised.contains(node)) {
+                    byNode.put(node, Ending.EXITED);
+                    finishedAtNanos.put(node, hasCrash ? Long.MAX_VALUE : event.timeNanos());
                 }
-            } else if (event.subject() instanceof ProgramObservation.Raised) {
-                haveRaised.add(event.node());
             } else if (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.PAUSE) {
-                blocked.remove(event.node().host());
+                hasCrash |= event.kind() == TraceEvent.Kind.CRASH;
+                byNode.remove(node);
             }
+        }
+
+        private ImmutableMap<String, Ending> at(long endNanos) {
+            return ImmutableMap.copyOf(Maps.transformEntries(
+                    byNode,
+                    (node, ending) ->
+                            ending == Ending.EXITED && finishedAtNanos.getOrDefault(node, endNanos) <= endNanos / 2
+                                    ? Ending.FINISHED
+                                    : ending));
         }
 
         @Override
@@ -83,24 +107,30 @@ public record Evidence(String lack, boolean isCalm, ImmutableSet<String> ended, 
                         ? ""
                         : Stream.concat(untested, idle).findFirst().orElse(""),
                 result.ledger().isIdleFrom(planned),
-                ImmutableSet.copyOf(endings.ended),
-                ImmutableSet.copyOf(endings.blocked));
+                endings.at(result.virtualNanos()));
     }
 
-    /** The nodes whose programs have ended by themselves in any of some runs. */
-    public static ImmutableSet<String> ending(Stream<Evidence> runs) {
-        return runs.flatMap(run -> run.ended.stream()).collect(ImmutableSet.toImmutableSet());
+    /** The endings of each node in some runs. */
+    public static ImmutableSetMultimap<String, Ending> ending(Stream<Evidence> runs) {
+        return runs.flatMap(run -> run.endings.entrySet().stream())
+                .collect(ImmutableSetMultimap.toImmutableSetMultimap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /**
      * Why the run is open; empty if it has passed. A server waits for ever too, so a program counts as hung only if it ends with
      * another seed.
      */
-    public Optional<String> doubt(ImmutableSet<String> ending) {
-        return blocked.stream()
-                .filter(ending::contains)
-                .findFirst()
-                .map(node -> node + " hangs: it waits without a timeout at the end, and exits with other seeds")
-                .or(() -> Optional.of(lack).filter(text -> !text.isEmpty()));
+    public Optional<String> doubt(ImmutableSetMultimap<String, Ending> ending) {
+        for (Map.Entry<String, Ending> here : endings.entrySet()) {
+            String node = here.getKey();
+            boolean finishes = ending.containsEntry(node, Ending.FINISHED);
+            if (here.getValue() == Ending.BLOCKED && (finishes || ending.containsEntry(node, Ending.EXITED))) {
+                return Optional.of(node + " hangs: it waits without a timeout at the end, and exits with other seeds");
+            } else if (here.getValue() == Ending.RUNNING && finishes) {
+                return Optional.of(
+                        node + " may hang: it still runs at the end, and exits in half the time with other seeds");
+            }
+        }
+        return Optional.of(lack).filter(text -> !text.isEmpty());
     }
 }

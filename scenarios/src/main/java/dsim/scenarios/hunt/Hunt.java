@@ -2,7 +2,7 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableLongArray;
@@ -173,7 +173,8 @@ public record Hunt(
     }
 
     private static ImmutableSortedMap<Long, String> open(SortedMap<Long, Run> runs) {
-        ImmutableSet<String> ending = Evidence.ending(runs.values().stream().map(Run::evidence));
+        ImmutableSetMultimap<String, Evidence.Ending> ending =
+                Evidence.ending(runs.values().stream().map(Run::evidence));
         ImmutableSortedMap.Builder<Long, String> open = ImmutableSortedMap.naturalOrder();
         runs.forEach((index, run) -> run.evidence()
                 .doubt(ending)

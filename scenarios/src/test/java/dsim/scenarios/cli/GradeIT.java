@@ -56,8 +56,26 @@ class GradeIT {
                         "after the line 'giving up'",
                         "ute open did not start",
                         "2 of 4 students passed, 2 open");
+        lab.write("pol/a.py", "print('ready'); stuck = random.random() < 0.5\nwhile stuck: time.sleep(1)");
+        lab.write("uma/a.py", "print('Usage:\\n  a.py PORT')");
+        lab.dsim("grade s.yaml pol uma --seeds 1..8").assertSays(5, "p may hang", "uma open did not start");
         lab.dsim("hunt s.yaml --seeds 1..8 --set nodes.p.folder=hal")
                 .assertSays(5, " open, 0 failed", "p hangs", "-open.yaml --narrate");
+    }
+
+    @Test
+    void namesTheVariationThatLeavesACheckWithoutFacts() throws IOException {
+        lab.write("s.yaml", """
+            stop: {at: 9s}
+            nodes:
+              desk: {python: desk.py, watch: &rule [{line: ready, decide: x}]}
+              p: {python: ask.py, start: {at: 1s}, watch: *rule}
+            expect: [{always: agreement}]
+            """);
+        lab.write("ann/desk.py", DESK);
+        lab.write("ann/ask.py", ASK + "; print('ready')");
+
+        lab.dsim("grade s.yaml ann --seeds 1..4").assertSays(5, "nothing tested", "needs TCP writes");
     }
 
     @Test

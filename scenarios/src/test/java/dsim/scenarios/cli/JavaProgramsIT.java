@@ -136,6 +136,26 @@ class JavaProgramsIT {
     }
 
     @Test
+    void rulesReadLongObjectsAndLinesOfALogger() throws IOException {
+        lab.program(
+                "Main",
+                "record Vote(String reason, int slot) implements Serializable {}"
+                        + " var log = java.util.logging.Logger.getGlobal(); log.addHandler(new java.util.logging.FileHandler(\"log\"));"
+                        + " if (args[0].equals(\"1\")) { new ServerSocket(7000).accept(); log.info(\"slot 7\"); Thread.sleep(9000); return; }"
+                        + " new ObjectOutputStream(new Socket(\"localhost\", 7000).getOutputStream()).writeObject(new Vote(\"x\".repeat(500), 7));");
+
+        lab.run("""
+            nodes:
+              p:
+                java: Main.java {n}
+                count: 2
+                writes: split
+                watch: [{sends: Vote, content: 'slot=(.)', deliver: $1}, {line: 'slot (.)', deliver: $1}]
+            expect: [{finally: exactly-once}]
+            """).assertSays(0, "2 nodes stayed up and delivered 1 message once");
+    }
+
+    @Test
     void findsALostUpdateByHunting() throws IOException {
         String body = """
                 int[] count = {0};

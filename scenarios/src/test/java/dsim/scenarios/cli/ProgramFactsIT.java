@@ -68,7 +68,7 @@ class ProgramFactsIT {
         lab.run(scenario + "expect: [{finally: exactly-once}]").assertSays(0);
         lab.dsim(EARLIER).assertSays(1, "and again");
         lab.run(scenario.replace("xy", "xx") + "expect: [{finally: exactly-once}]")
-                .assertSays(1, "and again");
+                .assertSays(1, "and again", "delivered a message twice");
         lab.run(scenario + "expect: [{finally: {prints: got x, times: 2}}]").assertSays(1, "only 1 of 2");
     }
 
@@ -191,7 +191,7 @@ class ProgramFactsIT {
             """);
         String hunt = "hunt s.yaml --seeds 1..6 --no-shrink";
 
-        lab.dsim(hunt).assertSays(0);
+        lab.dsim(hunt).assertSays(0, "on the default network");
         lab.dsim(hunt + " --set nodes.p.edition=2").assertSays(1, "still held it");
         lab.write("s.yaml", Files.readString(lab.directory().resolve("s.yaml")).replace("{n} 0", "{n} 0.5"));
         lab.dsim(hunt).assertSays(1, "6 failed");

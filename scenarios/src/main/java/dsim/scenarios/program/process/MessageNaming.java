@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Gives the messages of one process their types, as the keys of its group say. */
 final class MessageNaming {
@@ -27,11 +28,13 @@ final class MessageNaming {
 
     private final ProgramSettings config;
     private final ImmutableSet<String> typesInFaults;
+    private final BiConsumer<Payload, String> onDescribed;
     private final DescribedMessages described = new DescribedMessages();
     private final Set<String> firstWords = new HashSet<>();
     private final Set<String> types = new HashSet<>();
 
-    MessageNaming(ProgramSettings config, ImmutableSet<String> typesInFaults) {
+    MessageNaming(ProgramSettings config, ImmutableSet<String> typesInFaults, BiConsumer<Payload, String> onDescribed) {
+        this.onDescribed = onDescribed;
         this.config = config;
         this.typesInFaults = typesInFaults;
     }
@@ -72,7 +75,9 @@ final class MessageNaming {
                 .filter(any -> !hasPattern)
                 .map(name -> limited(name.replaceAll("\\W", "_"), types))
                 .orElse(ofText.type());
-        return new Payload(type, ofText.text(), ByteString.of(bytes), isDatagram, Payloads.UNNAMED);
+        Payload payload = new Payload(type, ofText.text(), ByteString.of(bytes), isDatagram, Payloads.UNNAMED);
+        onDescribed.accept(payload, description.text());
+        return payload;
     }
 
     private Payload ofContent(byte[] bytes, boolean isDatagram) {
@@ -110,11 +115,6 @@ final class MessageNaming {
 
     private static String word(String text) {
         return Ascii.truncate(text, LENGTH_MAX, "").replaceAll("\\W", "_");
-    }
-
-    /** The text of a message, which its payload has only in a short form. */
-    static String contentOf(Payload payload) {
-        return Payloads.textOf(payload.bytes().toByteArray()).orElse(payload.text());
     }
 
     private static String limited(String type, Set<String> known) {

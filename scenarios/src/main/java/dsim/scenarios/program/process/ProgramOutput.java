@@ -1,11 +1,15 @@
 package dsim.scenarios.program.process;
 
 import com.google.common.base.Ascii;
+import dsim.actor.Observation;
+import dsim.check.Property;
 import dsim.document.Numbers;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.Template;
 import dsim.scenarios.program.Watch;
 import dsim.sim.socket.Machine;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -21,6 +25,7 @@ final class ProgramOutput {
     private final ProgramNode node;
     private final Machine machine;
     private final Watch watch;
+    private final Set<String> deliveries = new HashSet<>();
     private int lines;
     private int characters;
     private String lastLine = "";
@@ -29,7 +34,17 @@ final class ProgramOutput {
         this.run = run;
         this.node = node;
         this.machine = machine;
-        this.watch = new Watch(node.group(), node.config(), expand, run.idleRules(), machine::emit);
+        this.watch = new Watch(node.group(), node.config(), expand, run.idleRules(), this::onFact);
+    }
+
+    private void onFact(Observation fact) {
+        machine.emit(fact);
+        if ((fact instanceof Property.Delivered || fact instanceof Property.DeliveredBy)
+                && !deliveries.add(fact.toString())) {
+            run.warn(
+                    node,
+                    "delivered a message twice, and 'same-order' compares only the first time. If these were two messages, let 'deliver' tell them apart");
+        }
     }
 
     void onStart() {

@@ -127,7 +127,7 @@ public final class RunState implements AutoCloseable {
     }
 
     MessageNaming naming(ProgramNode node) {
-        return new MessageNaming(node.config(), typesInFaults);
+        return new MessageNaming(node.config(), typesInFaults, traffic::describe);
     }
 
     IdleRules idleRules() {

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -39,6 +40,8 @@ final class Traffic implements TraceSink {
 
     /** The writes that end in a payload which was split or merged. Payloads are compared by identity. */
     private final Map<Object, List<Payload>> writes = new MapMaker().weakKeys().makeMap();
+
+    private final Map<Payload, String> descriptions = new MapMaker().weakKeys().makeMap();
 
     Traffic(List<ProgramNode> nodes, boolean keepsAll) {
         this.keepsAll = keepsAll;
@@ -75,18 +78,30 @@ final class Traffic implements TraceSink {
         writes.put(payload, ofProgram);
     }
 
+    /** Keeps the text of a payload whose bytes have none, such as a serialized object. */
+    void describe(Payload payload, String text) {
+        descriptions.put(payload, text);
+    }
+
     private Stream<Message> messages(TraceEvent event, boolean isSent) {
         List<?> written = writes.get(event.subject());
         return (written == null ? Stream.of(event.subject()) : written.stream())
                 .map(each -> message(event, isSent, each));
     }
 
-    private static Message message(TraceEvent event, boolean isSent, Object subject) {
+    private Message message(TraceEvent event, boolean isSent, Object subject) {
         return new Message(
                 (isSent ? event.node() : event.peer()).host(),
                 (isSent ? event.peer() : event.node()).host(),
                 MessageTypes.nameOf(subject),
-                subject instanceof Payload payload ? MessageNaming.contentOf(payload) : subject.toString());
+                subject instanceof Payload payload ? contentOf(payload) : subject.toString());
+    }
+
+    /** The text of a message, which its payload has only in a short form. */
+    private String contentOf(Payload payload) {
+        return Optional.ofNullable(descriptions.get(payload))
+                .or(() -> Payloads.textOf(payload.bytes().toByteArray()))
+                .orElse(payload.text());
     }
 
     @Override
