@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import dsim.actor.Address;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -12,6 +13,7 @@ import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,14 +26,22 @@ final class ElectionTable implements ReportObserver {
     private static final int LISTED_MAX = 6;
 
     private final ElectionHistory history;
+    private final ImmutableMap<Class<?>, String> counted;
     private final ImmutableSet<String> kinds;
+    private final ImmutableSet<Address> members;
+    private final ElectionVerbs verbs = new ElectionVerbs();
+
+    /** Whether other programs take part. Their messages and their own elections are not in the history. */
+    private boolean hasOutsiders;
 
     /**
      * Observes a run from its beginning.
      *
      * @param counted the messages of an election, each with the word under which it is counted
      */
-    ElectionTable(ImmutableMap<Class<?>, String> counted) {
+    ElectionTable(ImmutableMap<Class<?>, String> counted, List<Address> members) {
+        this.counted = counted;
+        this.members = ImmutableSet.copyOf(members);
         this.history = new ElectionHistory(counted);
         this.kinds = ImmutableSet.copyOf(counted.values());
     }
@@ -39,6 +49,12 @@ final class ElectionTable implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         history.on(event);
+        if (event.kind() == TraceEvent.Kind.SEND || event.kind() == TraceEvent.Kind.DELIVER) {
+            hasOutsiders |= event.subject() instanceof Payload ofProgram
+                    ? verbs.kindOf(event, ofProgram).isPresent()
+                    : counted.containsKey(event.subject().getClass())
+                            && !(members.contains(event.node()) && members.contains(event.peer()));
+        }
     }
 
     @Override
@@ -51,10 +67,10 @@ final class ElectionTable implements ReportObserver {
                                 .map(clause -> "At the end, " + clause + ".")
                                 .orElse(""),
                         cost(),
-                        causes()),
+                        hasOutsiders ? "" : causes()),
                 new Table(
                         "elections",
-                        rows.isEmpty() ? "" : "Elections",
+                        rows.isEmpty() ? "" : hasOutsiders ? "Elections and messages of dsim's members" : "Elections",
                         ImmutableList.of(
                                 Column.numbers("begin", "begin", "s"),
                                 Column.numbers("starters", "starters", ""),
@@ -76,7 +92,9 @@ final class ElectionTable implements ReportObserver {
         }
         String sum =
                 Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
-        if (costs.size() == 1) {
+        if (hasOutsiders) {
+            return "For elections, dsim's members send " + sum + ".";
+        } else if (costs.size() == 1) {
             ObservedElection only = history.elections().get(0);
             String byKind = kinds.stream()
                     .filter(only.messages::contains)

@@ -2,6 +2,7 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.ClientRequest;
 import dsim.check.Requests;
@@ -16,9 +17,11 @@ import dsim.document.Table;
 import dsim.reports.print.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The answer of a run: what happened, what the algorithms say about it, and why it failed. */
@@ -32,12 +35,14 @@ final class RunAnswer {
 
     private final RunResult result;
     private final RunStory story;
+    private final ImmutableSortedMap<Long, String> phrases;
     private final boolean isLive;
 
     RunAnswer(RunResult result, boolean isLive) {
         this.isLive = isLive;
         this.result = result;
         this.story = new RunStory(result);
+        this.phrases = story.moments();
     }
 
     /**
@@ -94,9 +99,8 @@ final class RunAnswer {
 
     private List<Fact> moments() {
         Map<String, String> byTime = new LinkedHashMap<>();
-        story.moments()
-                .forEach((nanos, words) ->
-                        byTime.merge(story.time(nanos), words, (first, second) -> first + ", then " + second));
+        phrases.forEach((nanos, words) ->
+                byTime.merge(story.time(nanos), words, (first, second) -> first + ", then " + second));
         return byTime.entrySet().stream()
                 .map(moment -> line(moment.getKey(), moment.getValue()))
                 .toList();
@@ -105,7 +109,7 @@ final class RunAnswer {
     /** A long story begins with the state before its first fault. If it is still too long, it loses its middle. */
     private ImmutableList<Fact> shortened(List<Fact> moments) {
         List<Fact> lines = new ArrayList<>(moments);
-        int before = (int) story.moments().headMap(story.firstFaultNanos().orElse(0)).keySet().stream()
+        int before = (int) phrases.headMap(story.firstFaultNanos().orElse(0)).keySet().stream()
                         .map(story::time)
                         .distinct()
                         .count()
@@ -134,18 +138,21 @@ final class RunAnswer {
     }
 
     private Facts metrics() {
-        ImmutableList.Builder<Fact> facts = ImmutableList.builder();
-        result.scenario().algorithms().stream()
-                .flatMap(algorithm -> algorithm.metrics().stream())
-                .filter(this::hasValue)
-                .limit(METRICS_MAX)
-                .forEach(metric -> facts.add(new Fact("", metric.name(), value(metric) + " (" + metric.doc() + ")")));
-        return new Facts("", "", facts.build());
+        Set<String> names = new HashSet<>();
+        return new Facts(
+                "",
+                "",
+                result.scenario().algorithms().stream()
+                        .flatMap(algorithm -> algorithm.metrics().stream())
+                        .filter(metric -> hasValue(metric) && names.add(metric.name()))
+                        .limit(METRICS_MAX)
+                        .map(metric -> new Fact("", metric.name(), value(metric) + " (" + metric.doc() + ")"))
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     /** What the first checks have observed. Failed ones get a sentence instead. */
     private Table passedChecks() {
-        int room = story.moments().size() > MOMENTS_MAX / 2 ? 0 : CHECKS_MAX;
+        int room = phrases.size() > MOMENTS_MAX / 2 ? 0 : CHECKS_MAX;
         List<Verdict> passed = result.verdicts().stream()
                 .filter(verdict -> verdict.holds() && verdict.evaluated() > 0)
                 .limit(room)

@@ -178,6 +178,8 @@ class PythonNetworkIT {
               a: {python: a.py, start: {at: 3s}, watch: [{line: Victory, leader: self}]}
             faults: [{at: 10s, crash: leader}]
             expect: [{always: at-most-one-leader}, {finally: leader-agreed}]
-            """).assertSays(0, "a crashes", "q2 leads, and all live nodes know it");
+            """)
+                .assertSays(
+                        0, "a crashes", "q2 leads, and all live nodes know it", "For elections, dsim's members send");
     }
 }
