@@ -41,7 +41,8 @@ public record ProgramSettings(
         FIRST,
         /**
          * As in release 0.3.0: a follower may name a crashed leader, a line counts once for each place that it is written to, a rule
-         * without a match makes a run vacuous, descriptors have no limit, there is no terminal, and a thread stays away briefly.
+         * without a match makes a run vacuous, descriptors have no limit, there is no terminal, a thread stays away briefly, and a polling
+         * loop never oversleeps.
          */
         SECOND,
         THIRD;

@@ -156,6 +156,28 @@ class PythonProcessIT {
         lab.run(ALONE).assertSays(exitCode, message);
     }
 
+    /** Each program measures two seconds in waits of a millisecond. Only the one that measures by a clock may get longer waits. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        while time.time() < end: waits += 1; poll(0.001)                         | 3 | true
+        while time.time() < end: waits += 1; poll(0.001)                         | 2 | false
+        while time.time() < end: waits += 1; poll(0.001); waits % 9 or print(1)  | 3 | false
+        while waits < 2000: waits += 1; poll(0.001)                              | 3 | false
+        while waits < 2000: waits += 1; run(asyncio.sleep(0.001))                | 3 | false
+        """)
+    void letsOnlyAnIdlePollingLoopOversleep(String loop, int edition, boolean oversleeps) throws IOException {
+        lab.write("a.py", """
+            import asyncio, selectors
+            poll, run = selectors.DefaultSelector().select, asyncio.new_event_loop().run_until_complete
+            waits, end = 0, time.time() + 2
+            """ + loop + "\nprint('on time:', abs(time.time() - end) < 0.05, 'few waits:', waits < 300)");
+
+        Shell.Said said = lab.run("nodes: {a: {python: a.py, edition: " + edition + "}}");
+
+        said.assertSays(0, "on time: True few waits: " + (oversleeps ? "True" : "False"));
+        assertEquals(oversleeps, said.out().contains("a.py:5: polling loop"));
+    }
+
     @Test
     void findsModulesByTheCommandLineAndRefusesNativeOnes() throws IOException {
         lab.write("lib/helper.py", "import zmq");

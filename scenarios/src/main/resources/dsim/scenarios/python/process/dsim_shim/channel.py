@@ -12,6 +12,9 @@ from typing import NoReturn
 
 BUFFERED_COMMANDS = 256
 
+actions = 0
+"""How many commands other than `idle` the process has sent."""
+
 _descriptor = -1
 _commands: list[str] = []
 _received = bytearray()
@@ -35,6 +38,8 @@ def decode(word: str) -> str:
 
 
 def send(*words: object) -> None:
+    global actions
+    actions += words[0] != "idle"
     _commands.append(" ".join(map(str, words)) + "\n")
     if len(_commands) >= BUFFERED_COMMANDS:
         flush()

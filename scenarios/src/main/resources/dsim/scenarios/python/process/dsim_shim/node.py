@@ -34,6 +34,7 @@ from . import (
     reports,
     scheduler,
     signals,
+    slack,
     terminal,
     threads,
 )
@@ -96,6 +97,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     if is_current:
         console.start()
         descriptors.start_limit()
+        slack.is_on = True
 
 
 def _run_main(setup: dict[str, Any]) -> int:

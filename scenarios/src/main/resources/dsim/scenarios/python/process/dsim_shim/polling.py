@@ -11,7 +11,7 @@ from os import fstat
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any
 
-from . import endpoints, reports, scheduler, terminal
+from . import endpoints, reports, scheduler, slack, terminal
 from .patching import replace
 
 POLLRDHUP, EPOLLONESHOT, EPOLLET = 1 << 13, 1 << 30, 1 << 31
@@ -54,7 +54,7 @@ def _wait(is_ready: Callable[[], object], seconds: float | None) -> None:
         scheduler.charge(scheduler.POLL_WORK // 10)
     else:
         scheduler.charge(scheduler.POLL_WORK)
-        scheduler.wait(is_ready, seconds)
+        scheduler.wait(is_ready, seconds and slack.added_to(seconds))
 
 
 def _select(
