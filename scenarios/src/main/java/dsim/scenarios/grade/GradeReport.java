@@ -114,8 +114,20 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                                 Iterables.filter(marks, mark -> !why(mark).isEmpty()))
                         .words("", "student", mark -> mark.submission().student())
                         .words("", "result", GradeReport::result)
-                        .words("", "why", GradeReport::why)
+                        .words("", "why", mark -> why(mark) + wordsOfChecker(mark))
                         .build());
+    }
+
+    /** The name of a checker, unlike that of another check, does not say what is wrong. */
+    private static String wordsOfChecker(Mark mark) {
+        Mark.Finding finding = mark.finding();
+        if (finding.kind() != Mark.Kind.FAILED_CHECK && finding.kind() != Mark.Kind.LEFT_OPEN) {
+            return "";
+        }
+        GradedRun run = mark.runs().get(finding.run());
+        return run.wordsOfChecker()
+                .map(words -> "; seed " + run.seed() + ": " + words)
+                .orElse("");
     }
 
     /** The reason for a result in a few words; empty for a pass without a remark. */
