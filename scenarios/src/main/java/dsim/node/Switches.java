@@ -44,6 +44,7 @@ public final class Switches {
     private static final Map<Integer, Place> PLACES = new HashMap<>();
     private static final Set<String> LINES = new HashSet<>();
     private static boolean isOn;
+    private static boolean hasSelector;
     private static long seed;
     private static long budget = LONGEST_STALL_NANOS;
     private static long refilledAt;
@@ -57,13 +58,18 @@ public final class Switches {
         LINES.addAll(lines);
     }
 
+    /** A single thread stalls too if it serves several sockets, since it then finds their events in another order. */
+    public static void onSelect() {
+        hasSelector = true;
+    }
+
     static boolean isOn() {
         return isOn;
     }
 
     /** Called at each place. Of the threads, one is the runtime's. */
     public static void onPlace(int key, String line) {
-        if (isOn && Scheduler.TASKS.size() > 2) {
+        if (isOn && (Scheduler.TASKS.size() > 2 || hasSelector)) {
             Place place = PLACES.get(key);
             if (place == null) {
                 place = new Place(key, line);

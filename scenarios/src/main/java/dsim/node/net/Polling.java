@@ -7,6 +7,7 @@ import dsim.node.BusyLoops;
 import dsim.node.Clock;
 import dsim.node.Hook;
 import dsim.node.Scheduler;
+import dsim.node.Switches;
 import dsim.node.Unsafe;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public final class Polling {
 
     @Hook(at = BODY, of = SELECTOR + ".poll")
     public static int select(long entries, int count, int timeoutMillis) {
+        Switches.onSelect();
         await(() -> update(entries, count) > 0, timeoutMillis);
         return update(entries, count);
     }

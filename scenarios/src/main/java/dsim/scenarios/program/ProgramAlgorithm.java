@@ -102,7 +102,7 @@ public final class ProgramAlgorithm {
                             .on(ProgramObservation.Raised.class, ProgramAlgorithm::raised)
                             .on(
                                     ProgramObservation.Preempted.class,
-                                    (node, preempted) -> node + " switches threads at " + preempted.place())
+                                    (node, preempted) -> node + " is interrupted at " + preempted.place())
                             .on(
                                     ProgramObservation.Exited.class,
                                     (node, exited) -> node + " exits with status " + exited.status())

@@ -175,6 +175,22 @@ class JavaProgramsIT {
     }
 
     @Test
+    void interruptsASingleThreadOnlyIfItSelects() throws IOException {
+        lab.program("Main", """
+                java.nio.channels.Selector selector = java.nio.channels.Selector.open();
+                for (int i = 0; i < 20; i++) {
+                    if (args.length > 0) selector.select(100); else Thread.sleep(100);
+                    %s
+                }""".formatted("selector.isOpen();".repeat(300)));
+        String group = "{java: Main.java %s, switches: anywhere}";
+
+        Shell.Said said = lab.run("nodes: {a: " + group.formatted("select") + ", b: " + group.formatted("") + "}");
+
+        said.assertSays(0, "a is interrupted at Main.java:");
+        assertFalse(said.out().contains("b is interrupted"), said.out());
+    }
+
+    @Test
     void reportsExceptionsAndBusyLoopsWithTheirLines() throws IOException {
         Shell.Said said = lab.runMain("""
                 new Thread(() -> Integer.parseInt("x")).start();

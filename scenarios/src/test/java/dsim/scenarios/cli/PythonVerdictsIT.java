@@ -76,6 +76,32 @@ class PythonVerdictsIT {
         lab.dsim("hunt s.yaml --seeds 1..20").assertSays(0);
     }
 
+    /** The loop drops all connections at the first message, and does not expect a further event in the same round. */
+    @Test
+    void interruptAnEventLoopUntilItHasTwoEventsAtOnce() throws IOException {
+        lab.write("a.py", """
+            import select
+            s = socket.create_server(('localhost', 7500))
+            while True:
+                both = [s.accept()[0], s.accept()[0]]
+                select.select([], both, [])
+                for c in select.select(both, [], [])[0]:
+                    c.recv(9)
+                    for each in both: each.close()
+            """);
+        lab.write("b.py", """
+            for _ in range(5):
+                both = [socket.create_connection(('localhost', 7500)) for _ in range(2)]
+                for c in both: c.send(b'x'); time.sleep(0.005)
+                time.sleep(1)
+            """);
+        lab.write("s.yaml", "stop: {at: 9s}\nnodes: {a: {python: a.py}, b: {python: b.py, start: {at: 1s}}}");
+
+        lab.dsim("hunt s.yaml")
+                .assertSays(1, "Bad file descriptor at a.py:8", "In group a, another thread runs at a.py:");
+        lab.dsim("hunt s.yaml --seeds 1..20 --no-variations").assertSays(0);
+    }
+
     @Test
     void gradeEachStudentAloneAndResume() throws IOException {
         lab.write(

@@ -4,6 +4,7 @@ A place is one where CPython may give up the GIL: the start of a function, a rou
 `with` block, and in 3.9 also the middle of an assignment. The seed arms a share of the places. Computing takes no
 virtual time, so threads are seldom ready together: a thread that is stopped stalls until others have run once or
 many times, or for a short time. The stalls of a process have a budget, so that they do not make its timeouts expire.
+A single thread stalls too if it serves several sockets, since it then finds their events in another order.
 """
 
 from __future__ import annotations
@@ -98,7 +99,7 @@ def mark(tree: ast.Module, path: str) -> None:
 
 
 def _visit(key: int, value: object = None) -> object:
-    if len(scheduler.tasks) > 1:
+    if len(scheduler.tasks) > 1 or (_stays_away and scheduler.current.multiplexes):
         if key not in _places:
             _places[key] = _arm(key)
         if place := _places[key]:
