@@ -105,7 +105,11 @@ public record Mark(
                 .or(() -> obstacle.map(
                         cause -> new Finding(kindOf(cause), runs.size(), String.valueOf(cause.getMessage()))))
                 .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
-                .or(() -> first(Kind.LEFT_OPEN, GradedRun::doubtOfChecker))
+                .or(() -> first(
+                        Kind.LEFT_OPEN,
+                        run -> run.doubtOfChecker()
+                                .map(doubt -> doubt
+                                        + exit(run).map(exit -> "; " + exit).orElse(""))))
                 .or(() -> first(
                         Kind.OTHER_WORDING,
                         run -> hasOtherWording && run.summary().outcome() != Status.PASS

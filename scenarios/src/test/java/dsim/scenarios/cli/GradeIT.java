@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ticker;
-import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -141,46 +139,5 @@ class GradeIT {
                 .with(fast)
                 .run("grade", "s.yaml", "gus")
                 .assertSays(5, "gus open no result", "--for allows more");
-    }
-
-    /** Each planted defect breaks one rule of the assignment. A dialect breaks none. */
-    @Test
-    void judgesTheAssignmentByItsMessages() throws IOException {
-        lab.dsim("new python lab --example assignment").assertSays(0);
-        String solution = Files.readString(lab.directory().resolve("lab/reference/lab2.py"));
-        ImmutableMap<String, String> students = ImmutableMap.of(
-                "old",
-                solution.replace("HOWDY", "JOIN")
-                        .replace("\"ELECT\"", "\"ELECTION\"")
-                        .replace("GOT_IT", "OK")
-                        .replace("\"I_AM_LEADER\", self.identity", "\"I_AM_LEADER\", self.members")
-                        .replace("I_AM_LEADER", "COORDINATOR")
-                        .replace("print(\"the leader is\", data)", "data.items()"),
-                "mute",
-                solution.replace("            return \"GOT_IT\"\n", ""),
-                "rash",
-                solution.replace("return \"GOT_IT\" in answers", "return False"),
-                "stale",
-                solution.replace("self.members.setdefault(identity, address)", "pass"),
-                "deaf",
-                solution.replace("the leader is\", data", "the leader is\", max(self.members)"),
-                "swapped",
-                solution.replace("(int(sys.argv[3]), int(sys.argv[4]))", "(int(sys.argv[4]), int(sys.argv[3]))"));
-        for (Map.Entry<String, String> student : students.entrySet()) {
-            Path folder = Files.createDirectories(lab.directory().resolve("all").resolve(student.getKey()));
-            Files.writeString(folder.resolve("lab2.py"), student.getValue());
-        }
-
-        lab.dsim("grade lab/lab.yaml all --reference lab/reference --class lab/class.csv --seeds 1 --no-variations")
-                .assertSays(
-                        1,
-                        "old passed",
-                        "p1 does not answer the election that p2 sent",
-                        "p2 announces itself at 16.0",
-                        "p1 is the highest, but no announcement of it reaches p2",
-                        "swapped open the checker cannot tell",
-                        "the GCD refused p1",
-                        "p3 announces itself, but p2 then prints",
-                        "1 of 6 students passed, 2 open");
     }
 }

@@ -5,13 +5,15 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import cache
 from itertools import chain
-from typing import Any, NamedTuple
+from typing import Any
 
 GCD = "gcd"
-ELECTION = {"ELECTION", "ELECT"}
-OK = {"OK", "OKAY", "GOT_IT"}
-COORDINATOR = {"COORDINATOR", "COORDINATE", "I_AM_LEADER"}
+ELECTION = ("ELECTION", "ELECT")
+OK = ("OK", "OKAY", "GOT_IT")
+COORDINATOR = ("COORDINATOR", "COORDINATE", "I_AM_LEADER")
 
 RANKS = ["m2", "p2", "p4", "m1", "p1", "p3"]
 """The members of lab.yaml, from the lowest to the highest."""
@@ -28,22 +30,27 @@ TOGETHER = 3
 SETTLED = 10
 """So many seconds after a change, the election is over."""
 
-RIGHT_LEADER_MIN = 0.65
-"""A leader that feigns failures as the course asks is up for two thirds of the time."""
+LATE_ROUNDS_MAX = 3
+"""If the announcement overtakes an answer, a member may repeat its election after a timeout, but only a few times."""
 
 Identity = tuple[int, ...]
 
 
-class Phase(NamedTuple):
+@dataclass
+class Phase:
     """The time from one change of the group to the next. `live` goes from the lowest member to the highest."""
 
     start: float
+    end: float
     change: str
     newcomers: list[str]
     live: list[str]
     messages: list[Any]
 
-    def sent(self, verbs: set[str], sender: str | None = None, receiver: str | None = None) -> list[Any]:
+    def __post_init__(self) -> None:
+        self.sent = cache(self._sent)  # a faulty program may send thousands of messages
+
+    def _sent(self, verbs: tuple[str, ...], sender: str | None = None, receiver: str | None = None) -> list[Any]:
         return [
             m
             for m in self.messages
@@ -59,10 +66,10 @@ def identities(run: Any) -> dict[str, Identity]:
             found.setdefault(message.sender, tuple(map(int, re.findall(r"\d+", message.content)[:2])))
         elif message.sender == GCD and message.type != "Members":
             answer = re.sub(r"^Reply\[text=|, isPickled=\w+\]$", "", message.content)
-            run.leave_open(f"the GCD refused {message.receiver} with '{answer}', so check the command line")
+            run.leave_open(f"the GCD refused {message.receiver} with '{answer}', perhaps because of the command line")
     for node in run.nodes:
         if node not in found:
-            run.leave_open(f"{node} has not contacted the GCD, so check the command line")
+            run.leave_open(f"{node} has not contacted the GCD: check its arguments, and a built-in host or port")
     if sorted(found, key=found.__getitem__) != RANKS or len(set(found.values())) < len(RANKS):
         run.leave_open(f"the command line has to rank {' < '.join(RANKS)}, but the identities are {found}")
     return found
@@ -83,6 +90,7 @@ def phases(run: Any) -> Iterator[Phase]:
             start = together[0][0]
             yield Phase(
                 start,
+                end,
                 " and ".join(f"{who} {does} at {at:.0f} s" for at, who, does in together),
                 [who for _, who, does in together if does != "crashes"],
                 sorted(live, key=RANKS.index),
@@ -91,19 +99,36 @@ def phases(run: Any) -> Iterator[Phase]:
             together = []
 
 
+def doubt_dialect(run: Any) -> None:
+    """A failure is not the program's own if this checker or dsim's members cannot read its messages."""
+    sent = [m for m in run.messages if m.sender in run.nodes and m.receiver != GCD]
+    verbs = {m.type.upper() for m in sent}
+    unknown = verbs.difference(ELECTION, OK, COORDINATOR, ["PROBE"])
+    if unknown and any(verbs.isdisjoint(kind) for kind in (ELECTION, OK, COORDINATOR)):
+        run.leave_open(f"the programs send {', '.join(sorted(unknown))}, which no year of the course has")
+    asked = [m for m in sent if m.receiver == WITNESS and m.type.upper() in ELECTION and m.arrived is not None]
+    answered = {m.receiver for m in run.messages if m.sender == WITNESS and m.type.upper() in OK}
+    if asked and answered.isdisjoint(run.nodes):
+        run.leave_open(f"dsim's member {WITNESS} cannot read the election {asked[0].content[:80]}")
+
+
 def is_higher(one: str, other: str) -> bool:
     return RANKS.index(one) > RANKS.index(other)
 
 
+def is_answered_at_once(phase: Phase, election: Any) -> bool:
+    answers = phase.sent(OK, election.receiver, election.sender)
+    return any(election.time <= answer.time <= election.time + AT_ONCE for answer in answers)
+
+
 def usurpations(phase: Phase, programs: list[str]) -> Iterator[str]:
     """Announcements of a member that has not waited for an answer, or has ignored it."""
-    for announced in phase.sent(COORDINATOR):
-        node = announced.sender
-        asked = [m for m in phase.sent(ELECTION, node) if abs(m.time - announced.time) <= AT_ONCE]
-        for m in asked if node in programs else []:
-            answers = phase.sent(OK, m.receiver, node)
-            if is_higher(m.receiver, node) and any(m.time <= answer.time <= m.time + AT_ONCE for answer in answers):
-                yield f"{node} announces itself at {announced.time:.3f} s, although {m.receiver} answers its election"
+    for announced in [m for m in phase.sent(COORDINATOR) if m.sender in programs]:
+        node, time = announced.sender, announced.time
+        for higher in [other for other in phase.live if is_higher(other, node)]:
+            asked = [m for m in phase.sent(ELECTION, node, higher) if time - SETTLED <= m.time <= time + AT_ONCE]
+            if asked and all(is_answered_at_once(phase, m) for m in asked):
+                yield f"{node} announces itself at {time:.3f} s, although {higher} answers its election"
 
 
 def missing_elections(phase: Phase, programs: list[str]) -> Iterator[str]:
@@ -114,10 +139,12 @@ def missing_elections(phase: Phase, programs: list[str]) -> Iterator[str]:
 
 
 def missing_answers(phase: Phase, programs: list[str]) -> Iterator[str]:
+    """An election needs no answer if a leader is announced to its receiver meanwhile."""
     for m in phase.sent(ELECTION):
         is_due = m.arrived is not None and m.arrived < phase.start + SETTLED and is_higher(m.receiver, m.sender)
         if is_due and m.receiver in programs and not phase.sent(OK, m.receiver, m.sender):
-            yield f"{m.receiver} does not answer the election that {m.sender} sent at {m.time:.3f} s"
+            if not any(abs(other.time - m.time) <= AT_ONCE for other in phase.sent(COORDINATOR, None, m.receiver)):
+                yield f"{m.receiver} does not answer the election that {m.sender} sent at {m.time:.3f} s"
 
 
 def missing_announcements(phase: Phase, followers: list[str]) -> Iterator[str]:
@@ -135,6 +162,19 @@ def wrong_leaders(phase: Phase) -> Iterator[str]:
             yield f"{last[1]} is the last to announce itself to {node}, at {last[0]:.3f} s, although {highest} is up"
 
 
+def endless_elections(phase: Phase, programs: list[str]) -> Iterator[str]:
+    late = [m for m in phase.sent(ELECTION) if m.sender in programs and m.time > phase.start + SETTLED]
+    if len({int(m.time) for m in late}) > LATE_ROUNDS_MAX:
+        yield f"the elections do not end: {late[-1].sender} holds another one at {late[-1].time:.3f} s"
+
+
+def dead_programs(phase: Phase, programs: list[str]) -> Iterator[str]:
+    signs = {m.sender for m in phase.messages} | {m.receiver for m in phase.messages if m.arrived is not None}
+    for node in phase.live:
+        if node in programs and node not in signs:
+            yield f"{node} neither sends nor receives a message"
+
+
 def feigns_failures(phase: Phase) -> bool:
     """Whether the highest member holds another election that nobody has asked for, as after a feigned failure."""
     highest = phase.live[-1]
@@ -145,63 +185,70 @@ def feigns_failures(phase: Phase) -> bool:
     return has_rejoined or any(time > announced[0] + AT_ONCE for time in announced)
 
 
-def share_of_right_leader(all_phases: list[Phase]) -> float:
-    """For which share of the time the latest announcement to the witness is that of the highest member."""
-    right = total = 0.0
-    for phase in all_phases:
-        heard = phase.sent(COORDINATOR, None, WITNESS)
-        for m, until in zip(heard, [later.time for later in heard[1:]] + [phase.messages[-1].time]):
-            total += until - m.time
-            right += (until - m.time) * (m.sender == phase.live[-1])
-    return right / total if total else 0
+def fail(phase: Phase, *unmet: Iterator[str]) -> None:
+    for duty in chain(*unmet):
+        raise AssertionError(f"after {phase.change}, {duty}")
 
 
-def judge_strictly(all_phases: list[Phase], programs: list[str]) -> None:
+def judge_strictly(all_phases: list[Phase], run: Any) -> None:
+    rests = not all(any(endless_elections(phase, run.nodes)) for phase in all_phases[1:])
     for phase in all_phases:
-        for duty in chain(
-            missing_elections(phase, programs),
-            missing_answers(phase, programs),
-            usurpations(phase, programs),
+        fail(
+            phase,
+            missing_elections(phase, run.nodes),
+            missing_answers(phase, run.nodes),
+            usurpations(phase, run.nodes),
             missing_announcements(phase, phase.live[:-1]),
             wrong_leaders(phase),
-        ):
-            raise AssertionError(f"after {phase.change}, {duty}")
+            endless_elections(phase, run.nodes if rests else []),
+        )
+    if not rests:
+        run.leave_open("the programs hold elections all the time, perhaps in place of probes")
 
 
 def judge_despite_feigning(all_phases: list[Phase], run: Any) -> None:
-    """Any single silence may be feigned, so a duty that is not met leaves the run open."""
-    doubts = [
-        f"after {phase.change}, {duty}"
-        for phase in all_phases
-        for duty in chain(missing_elections(phase, run.nodes), missing_announcements(phase, [WITNESS]))
-    ]
-    if not any(m.sender in run.nodes for phase in all_phases for m in phase.sent(OK)):
-        doubts.append("no program answers an election")
-    if 2 * sum(any(usurpations(phase, run.nodes)) for phase in all_phases) >= len(all_phases):
-        doubts.append("programs often announce themselves although a higher member answers")
-    if (share := share_of_right_leader(all_phases)) < RIGHT_LEADER_MIN:
-        doubts.append(f"{WITNESS} has the highest member as its leader for only {share:.0%} of the time")
-    if doubts:
-        run.leave_open(f"the programs seem to feign failures, which may be why {doubts[0]}")
+    """A feigned failure explains any short silence, and may interrupt each election that waits for a dead member."""
+    waiting = [phase for phase in all_phases if "crashes" in phase.change]
+    for phase in all_phases:
+        witnesses = [] if phase in waiting else [WITNESS]
+        fail(
+            phase,
+            missing_elections(phase, run.nodes),
+            missing_announcements(phase, witnesses),
+            dead_programs(phase, run.nodes),
+        )
+    whole = replace(all_phases[-1], change="all changes", messages=run.messages)
+    assert any(m.sender in run.nodes for m in whole.sent(OK)), "no program ever answers an election"
+    fail(whole, missing_announcements(whole, [node for node in whole.live[:-1] if node in run.nodes]))
+    below_witness = [node for node in run.nodes if is_higher(WITNESS, node)]
+    rash = [phase for phase in all_phases if any(usurpations(phase, below_witness))]
+    if 2 * len(rash) > len(all_phases):  # a single answer may have come during a feigned failure
+        fail(rash[0], usurpations(rash[0], below_witness))
+    for phase in waiting:
+        for duty in missing_announcements(phase, [WITNESS]):
+            run.leave_open(f"the programs seem to feign failures, which may be why after {phase.change}, {duty}")
 
 
 def doubt_printed_leaders(run: Any, phase: Phase, ids: dict[str, Identity]) -> None:
-    """Lines never fail a student. But one that names another leader right after the announcement needs a look."""
+    """Lines never fail a student. But a member that names another leader after the announcement needs a look."""
     highest = phase.live[-1]
     for node, arrived in {m.receiver: m.arrived for m in phase.sent(COORDINATOR, highest) if m.arrived}.items():
-        lines = [line.text for line in run.lines if line.node == node and arrived <= line.time <= arrived + AT_ONCE]
-        for text in [text for text in lines if re.search("(?i)leader|bully", text)][-1:]:
+        lines = [line.text for line in run.lines if line.node == node and arrived <= line.time < phase.end]
+        for text in reversed([text for text in lines if re.search("(?i)leader|bully", text)]):
             named = {other for other in ids if str(ids[other][1]) in text} - {node}
-            if named and highest not in named:
+            if highest in named:
+                break
+            if named:
                 run.leave_open(f"after {phase.change}, {highest} announces itself, but {node} then prints '{text}'")
 
 
 def check(run: Any) -> None:
     ids = identities(run)
+    doubt_dialect(run)
     all_phases = list(phases(run))
     if any(map(feigns_failures, all_phases)):
         judge_despite_feigning(all_phases, run)
     else:
-        judge_strictly(all_phases, run.nodes)
+        judge_strictly(all_phases, run)
         for phase in all_phases:
             doubt_printed_leaders(run, phase, ids)
