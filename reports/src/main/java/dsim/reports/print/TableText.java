@@ -34,9 +34,11 @@ final class TableText {
         this.widths = widths();
     }
 
-    /** Prints a table, without its middle if it has too many rows. */
+    /** Prints a table, without its middle if it has too many rows. One with a failure, such as the marks of a class, is whole. */
     static void print(Table table, PlainText text, int rowsMax) {
-        new TableText(shown(table), text, rowsMax).print();
+        Table shown = shown(table);
+        boolean hasFailure = shown.rows().stream().anyMatch(row -> row.contains(new Value.Check(false)));
+        new TableText(shown, text, hasFailure ? Integer.MAX_VALUE : rowsMax).print();
     }
 
     /** The table without columns that are for export only. */

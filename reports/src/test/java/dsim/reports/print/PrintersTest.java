@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PrintersTest {
@@ -126,6 +127,21 @@ class PrintersTest {
                   FAIL      1 of 2 checks failed
                   next      dsim run 'my runs/it'\\''s.yaml' --set network.loss=30% --set 'nodes.p.params={order: smallest}'
                 """, TextPrinter.print(REPORT));
+    }
+
+    @Test
+    void omitRowsOnlyOfATableWithoutAFailure() {
+        List<Integer> students = IntStream.range(0, 100).boxed().toList();
+        for (int failing : List.of(50, -1)) {
+            Table marks = Table.of("", "Marks", students)
+                    .words("", "student", n -> "s" + n)
+                    .words("", "result", n -> n != failing)
+                    .build();
+
+            String text = TextPrinter.print(Document.of("Class", Status.PASS, "", List.of(marks)));
+
+            assertEquals(failing >= 0, text.contains("s49"), text);
+        }
     }
 
     @Test

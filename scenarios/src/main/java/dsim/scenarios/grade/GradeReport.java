@@ -114,20 +114,23 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                                 Iterables.filter(marks, mark -> !why(mark).isEmpty()))
                         .words("", "student", mark -> mark.submission().student())
                         .words("", "result", GradeReport::result)
-                        .words("", "why", mark -> why(mark) + wordsOfChecker(mark))
+                        .words("", "why", mark -> why(mark) + detail(mark))
                         .build());
     }
 
-    /** The name of a checker, unlike that of another check, does not say what is wrong. */
-    private static String wordsOfChecker(Mark mark) {
+    /** What was observed, where the kind of the finding or the name of a check says too little. */
+    private static String detail(Mark mark) {
         Mark.Finding finding = mark.finding();
-        if (finding.kind() != Mark.Kind.FAILED_CHECK && finding.kind() != Mark.Kind.LEFT_OPEN) {
-            return "";
-        }
-        GradedRun run = mark.runs().get(finding.run());
-        return run.wordsOfChecker()
-                .map(words -> "; seed " + run.seed() + ": " + words)
-                .orElse("");
+        return switch (finding.kind()) {
+            case FAILED_CHECK -> {
+                GradedRun run = mark.runs().get(finding.run());
+                yield run.objectionOfChecker()
+                        .map(words -> "; seed " + run.seed() + ": " + words)
+                        .orElse("");
+            }
+            case LEFT_OPEN, NO_RESULT, BROKEN, NOT_STARTED, OTHER_FILES -> "; " + finding.observed();
+            default -> "";
+        };
     }
 
     /** The reason for a result in a few words; empty for a pass without a remark. */

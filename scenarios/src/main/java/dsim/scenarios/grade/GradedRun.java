@@ -118,13 +118,12 @@ public record GradedRun(RunSummary summary) {
         return note(Note.LACK).map(OF_CHECKER::matcher).filter(Matcher::matches).map(doubt -> doubt.group(1));
     }
 
-    /** Why a checker has failed the run, or else cannot judge it. */
-    Optional<String> wordsOfChecker() {
+    /** Why a checker has failed the run, if one has. */
+    Optional<String> objectionOfChecker() {
         return summary.failed().stream()
                 .filter(failure -> failure.check().startsWith("finally checker "))
                 .map(RunSummary.Failure::says)
-                .findFirst()
-                .or(this::doubtOfChecker);
+                .findFirst();
     }
 
     /** Whether no rule has given some kind of fact. */

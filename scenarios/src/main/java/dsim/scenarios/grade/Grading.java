@@ -159,7 +159,7 @@ public final class Grading {
         Evidence.Endings endings = new Evidence.Endings();
         TimeLimit limit = new TimeLimit(clock, plan.runLimit());
         RunResult result = ScenarioRun.evaluate(aimed, events, incidents, endings, limit);
-        limit.check(result);
+        limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         GradedRun run = GradedRun.of(
                 result, Evidence.of(result, scenario.faults().entries().size(), endings), incidents.first());
         if (run.failure(ScenarioRun.NOT_STOPPED).isPresent()) {

@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 /** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
 final class Incidents implements TraceSink {
 
-    /** Exceptions that neither the command line nor the machine can have caused. */
-    private static final Pattern DEFECT = Pattern.compile(
-            "(?:Syntax|Indentation|Tab|Name|UnboundLocal|Attribute|ZeroDivision)Error|(?:java\\.lang\\.)?NullPointerException");
+    /** Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have spoilt. */
+    private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error");
 
     /** Many programs reject their command line with status 0. */
     private static final Pattern USAGE = Pattern.compile("(?i)\\busage\\b|argument");
@@ -68,6 +67,7 @@ final class Incidents implements TraceSink {
         }
         return lastWords.get(node) instanceof ProgramObservation.Raised raised
                         && DEFECT.matcher(raised.exception()).lookingAt()
+                        && !showUsage.contains(node)
                 ? GradedRun.Note.BROKEN
                 : GradedRun.Note.NOT_STARTED;
     }

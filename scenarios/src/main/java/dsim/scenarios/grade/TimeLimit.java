@@ -4,6 +4,7 @@ import com.google.common.base.Stopwatch;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.document.Numbers;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -12,6 +13,7 @@ import dsim.scenarios.schema.Quantity;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Stops a run that takes too much real time, so that one student does not hold up the class. */
 final class TimeLimit implements StepListener {
@@ -19,6 +21,7 @@ final class TimeLimit implements StepListener {
     private final Stopwatch watch;
     private final Duration limit;
     private boolean isExceeded;
+    private long messages;
 
     TimeLimit(Ticker clock, Duration limit) {
         this.watch = Stopwatch.createStarted(clock);
@@ -34,23 +37,27 @@ final class TimeLimit implements StepListener {
     }
 
     @Override
-    public void on(TraceEvent event) {}
+    public void on(TraceEvent event) {
+        messages += event.kind() == TraceEvent.Kind.SEND ? 1 : 0;
+    }
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of();
+        return ImmutableSet.of(TraceEvent.Kind.SEND);
     }
 
     /**
      * Reports a stopped run.
      *
+     * @param exit how a program has given up before, if one has
      * @throws ProgramException if the limit was exceeded
      */
-    void check(RunResult result) {
+    void check(RunResult result, Optional<String> exit) {
         if (isExceeded) {
             throw new ProgramException("seed " + result.scenario().seed() + " had reached only "
                     + RunReport.time(result.virtualNanos()) + " after " + Quantity.DURATION.text(limit.toNanos())
-                    + " of real time; --for allows more");
+                    + " of real time and " + Numbers.counted(messages, "message") + " (--for allows more)"
+                    + exit.map(text -> "; " + text).orElse(""));
         }
     }
 }

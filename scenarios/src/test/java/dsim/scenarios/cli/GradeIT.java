@@ -77,6 +77,19 @@ class GradeIT {
     }
 
     @Test
+    void failsAProgramThatDoesNotStartOnlyForADefectOfItsSource() throws IOException {
+        lab.write("s.yaml", READY + "nodes: {p: {python: a.py}}");
+        lab.write("amy/a.py", "selectors.DefaultSelector()");
+        lab.write("bo/a.py", "if sys.argv[1:]: port = sys.argv[1]\nelse: print('usage: a.py PORT')\nprint(port)");
+        lab.write(
+                "cy/a.py",
+                "try: gcd = socket.create_connection(('gcd.example.edu', 1))\nexcept OSError: gcd = None\ngcd.send(b'')");
+
+        lab.dsim("grade s.yaml amy bo cy --seeds 1")
+                .assertSays(1, "amy FAILED did not start", "bo open did not start", "cy open did not start");
+    }
+
+    @Test
     void namesTheVariationOfAFailureUnlessTheReferenceFailsWithIt() throws IOException {
         lab.write("s.yaml", READY + "nodes: {desk: {python: desk.py}, p: {python: ask.py, start: {at: 1s}}}");
         lab.write("ann/desk.py", DESK);
@@ -138,6 +151,6 @@ class GradeIT {
         Shell.in(lab.directory())
                 .with(fast)
                 .run("grade", "s.yaml", "gus")
-                .assertSays(5, "gus open no result", "--for allows more");
+                .assertSays(5, "gus open no result", "0 messages (--for allows more)");
     }
 }

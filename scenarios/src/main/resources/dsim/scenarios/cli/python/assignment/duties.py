@@ -69,7 +69,7 @@ def identities(run: Any) -> dict[str, Identity]:
             run.leave_open(f"the GCD refused {message.receiver} with '{answer}', perhaps because of the command line")
     for node in run.nodes:
         if node not in found:
-            run.leave_open(f"{node} has not contacted the GCD: check its arguments, and a built-in host or port")
+            run.leave_open(f"{node} has sent nothing to the GCD: check its arguments, and a built-in host or port")
     if sorted(found, key=found.__getitem__) != RANKS or len(set(found.values())) < len(RANKS):
         run.leave_open(f"the command line has to rank {' < '.join(RANKS)}, but the identities are {found}")
     return found
