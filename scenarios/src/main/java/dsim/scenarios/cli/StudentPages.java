@@ -99,7 +99,9 @@ final class StudentPages {
     private static List<Section> sections(Shrinker.Failing failing, Path scenario) {
         List<Section> sections =
                 new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty()));
-        sections.removeIf(section -> section.key().equals("test") || section instanceof Answer);
+        // The assumptions are those of dsim's actors, not of the student's programs.
+        sections.removeIf(
+                section -> List.of("test", "assumptions").contains(section.key()) || section instanceof Answer);
         DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
                 .filter(SpaceTime.class::isInstance)
                 .forEach(sections::add);

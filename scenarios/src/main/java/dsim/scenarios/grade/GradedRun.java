@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.hunt.Evidence;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Programs;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -121,7 +122,7 @@ public record GradedRun(RunSummary summary) {
     /** Why a checker has failed the run, if one has. */
     Optional<String> objectionOfChecker() {
         return summary.failed().stream()
-                .filter(failure -> failure.check().startsWith("finally checker "))
+                .filter(failure -> Checker.isNamed(failure.check()))
                 .map(RunSummary.Failure::says)
                 .findFirst();
     }

@@ -53,13 +53,19 @@ final class Cause {
                 .map(checks -> !checks.contains(check))
                 .orElse(false);
         this.setting = passesWithoutFaults ? 0 : first.plannedFaults();
-        this.awaited = passesWithoutFaults || !waits(first)
-                ? ImmutableList.of()
-                : faults(first.draft()).stream()
-                        .limit(setting > 0 ? setting : Integer.MAX_VALUE)
-                        .collect(ImmutableList.toImmutableList());
+        this.awaited = faults(first.draft()).stream()
+                .limit(awaited(first, passesWithoutFaults))
+                .collect(ImmutableList.toImmutableList());
         this.failedAnyway = failedWhenCalm(first.draft(), setting).orElse(ImmutableSet.of(check));
         this.isKnown = !failedAnyway.contains(check);
+    }
+
+    /** How many of the first faults have to stay. A checker is written for the planned ones, and may be unfair with others. */
+    private static int awaited(Shrinker.Failing first, boolean passesWithoutFaults) {
+        if (!passesWithoutFaults && waits(first)) {
+            return first.plannedFaults() > 0 ? first.plannedFaults() : Integer.MAX_VALUE;
+        }
+        return Checker.isNamed(first.failure().check()) ? first.plannedFaults() : 0;
     }
 
     /** Whether the failed check asks for something that only the scenario's author knows the occasion of, such as a line. */

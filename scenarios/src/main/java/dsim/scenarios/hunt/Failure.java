@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunReport;
@@ -19,7 +20,7 @@ import java.util.Optional;
  *
  * @param check its name
  * @param subject the node that it is about, and the type or place of an exception; if it is about none, the explanation without numbers,
- *     unless that quotes a program
+ *     unless that quotes the lines of a program
  * @param role of that node at that moment, such as {@code leader}; else its group; empty if there is no node
  * @param atNanos when the check failed
  * @param explanation why
@@ -50,8 +51,9 @@ public record Failure(String check, String subject, String role, long atNanos, S
         if (verdict.cause().map(TraceEvent::subject).orElse("") instanceof ProgramObservation.Raised raised) {
             return verdict.node().host() + " " + raised.place();
         }
+        boolean quotesLines = verdict.isVerbatim() && !Checker.isNamed(verdict.name());
         String node = verdict.node().equals(TraceEvent.noNode())
-                ? (verdict.isVerbatim() ? "" : verdict.explanation()).replaceAll("\\S*\\d\\S*", "#")
+                ? (quotesLines ? "" : verdict.explanation()).replaceAll("\\S*\\d\\S*", "#")
                 : verdict.node().host();
         return node
                 + result.thrown()

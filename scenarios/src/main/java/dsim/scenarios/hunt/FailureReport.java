@@ -8,6 +8,7 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
 import java.util.Optional;
@@ -51,7 +52,8 @@ public final class FailureReport {
                         + "."))));
         sections.add(new Listing(
                 "events",
-                "Events that led to the failure (> sends, < receives, x> lost)",
+                (Checker.isNamed(failure.check()) ? "Some events of the run" : "Events that led to the failure")
+                        + " (> sends, < receives, x> lost)",
                 EventColumns.of(smallest.result(), failure)));
         ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()
                 .flatMap(algorithm -> algorithm.assumptions().stream().map(each -> algorithm + " assumes: " + each))

@@ -46,6 +46,11 @@ public record Checker<C>(String folder, String file) implements BiFunction<Deplo
         return new CheckDefinition<>("checker " + file, DOC, this);
     }
 
+    /** Whether the name of a check in a result is that of a checker. */
+    public static boolean isNamed(String check) {
+        return check.startsWith("finally checker ");
+    }
+
     /** Whether a scenario has a checker. */
     public static boolean isIn(Scenario scenario) {
         return scenario.claims().stream().anyMatch(claim -> of(claim).isPresent());

@@ -138,6 +138,19 @@ class AssignmentIT {
         lab.dsim("grade lab/lab.yaml kim --seeds 1 --no-variations --brief").assertSays(exitCode, reason);
     }
 
+    /** After a much shorter crash, a correct program may not have won yet either. */
+    @Test
+    void showsAStudentAScenarioThatTheReferencePasses() throws IOException {
+        handIn("kim", "timid");
+
+        lab.dsim("grade lab/lab.yaml kim --seeds 1 --no-variations --html m.html")
+                .assertSays(1);
+
+        assertTrue(Files.readString(lab.directory().resolve("m-kim.yaml")).contains("{at: 80s, for: 35s, crash: p3}"));
+        lab.dsim("run m-kim.yaml").assertSays(1, "p1 is the highest, but no announcement");
+        lab.dsim("run m-kim.yaml --set nodes.p.folder=lab/reference").assertSays(0);
+    }
+
     @Test
     void marksAProgramWithABuiltInPortByTheClassList() throws IOException {
         handIn("all/ute", "port");
