@@ -49,12 +49,16 @@ final class ElectionTable implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         history.on(event);
-        if (event.kind() == TraceEvent.Kind.SEND || event.kind() == TraceEvent.Kind.DELIVER) {
-            hasOutsiders |= event.subject() instanceof Payload ofProgram
-                    ? verbs.kindOf(event, ofProgram).isPresent()
-                    : counted.containsKey(event.subject().getClass())
-                            && !(members.contains(event.node()) && members.contains(event.peer()));
+        hasOutsiders |= event.kind() == TraceEvent.Kind.SEND && involvesOutsider(event);
+    }
+
+    /** An answer goes to the address of a connection, which is not that of a member. */
+    private boolean involvesOutsider(TraceEvent send) {
+        if (send.subject() instanceof Payload ofProgram) {
+            return verbs.kindOf(send, ofProgram).isPresent();
         }
+        String kind = counted.get(send.subject().getClass());
+        return kind != null && !kind.equals(ElectionCost.OK) && !members.contains(send.peer());
     }
 
     @Override
