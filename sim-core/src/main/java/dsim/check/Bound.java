@@ -46,7 +46,7 @@ public final class Bound implements Expectation {
                 && (least.isEmpty() || value.getAsDouble() >= least.getAsDouble())
                 && (most.isEmpty() || value.getAsDouble() <= most.getAsDouble());
         String explanation = value.isPresent() ? "it was " + text.apply(value.getAsDouble()) : "it has no samples";
-        boolean asksForNone = holds && most.equals(OptionalDouble.of(0)); // then the lack of samples is the evidence
+        boolean asksForNone = holds && most.orElse(1) == 0; // then the lack of samples is the evidence
         return new Verdict(
                 name,
                 holds,

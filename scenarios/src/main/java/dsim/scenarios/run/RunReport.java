@@ -276,7 +276,9 @@ public final class RunReport {
 
     /** The reason why a check passed or failed; for a failure also the last relevant event. */
     public static String explanation(Verdict verdict) {
-        return (verdict.isVerbatim() ? verdict.explanation() : EventText.readable(verdict.explanation()))
+        return (verdict.isVerbatim()
+                        ? verdict.explanation().replace('\t', ' ')
+                        : EventText.readable(verdict.explanation()))
                 + verdict.cause()
                         .filter(event -> !isQuoted(event.subject()))
                         .map(event -> "; last change at " + time(event.timeNanos()) + ": " + EventText.words(event))

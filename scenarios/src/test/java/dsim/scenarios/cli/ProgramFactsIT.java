@@ -60,16 +60,16 @@ class ProgramFactsIT {
         lab.write("a.py", """
             log = open('log.txt', 'w')
             for m in sys.argv[1]:
-                print('got', m)
+                print('got', m, 'now', sep='\\t')
                 print('12:00 got', m, file=log)
             """);
-        String scenario = "nodes: {p: {python: a.py xy, watch: [{line: 'got (.)', deliver: $1}]}}\n";
+        String scenario = "nodes: {p: {python: a.py xy, watch: [{line: 'got\\s(.)', deliver: $1}]}}\n";
 
         lab.run(scenario + "expect: [{finally: exactly-once}]").assertSays(0);
         lab.dsim(EARLIER).assertSays(1, "and again");
         lab.run(scenario.replace("xy", "xx") + "expect: [{finally: exactly-once}]")
-                .assertSays(1, "and again", "delivered a message twice");
-        lab.run(scenario + "expect: [{finally: {prints: got x, times: 2}}]").assertSays(1, "only 1 of 2");
+                .assertSays(1, "('got x now') and again", "delivered a message twice");
+        lab.run(scenario + "expect: [{finally: {prints: 'got.x', times: 2}}]").assertSays(1, "only 1 of 2");
     }
 
     @Test
