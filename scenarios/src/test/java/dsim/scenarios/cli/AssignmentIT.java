@@ -63,7 +63,7 @@ class AssignmentIT {
                             ImmutableList.of(
                                     "return \"GOT_IT\" in answers",
                                     "return bool(threads) and threading.Event().wait(2)"))
-                    .put("stale", ImmutableList.of("self.members.setdefault(identity, address)", "pass"))
+                    .put("stale", ImmutableList.of("self.members.update(data)", "pass"))
                     .put("timid", ImmutableList.of("return \"GOT_IT\" in answers", "return bool(answers)"))
                     .put(
                             "restless",
@@ -85,8 +85,8 @@ class AssignmentIT {
                             ImmutableList.of(
                                     "(\"ELECT\", members)",
                                     "(\"ELECT\", repr(members))",
-                                    "data.items()",
-                                    "eval(data).items()"))
+                                    "update(data)",
+                                    "update(eval(data))"))
                     .put("port", ImmutableList.of("int(sys.argv[2])", "7000"))
                     .buildOrThrow();
 

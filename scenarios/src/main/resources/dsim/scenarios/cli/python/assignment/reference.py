@@ -55,8 +55,7 @@ class Member(socketserver.ThreadingTCPServer):
     def on_message(self, name: str, data: Any) -> str | None:
         """Called in a thread of its own for each message. Returns the answer, or None."""
         if name == "ELECT":
-            for identity, address in data.items():
-                self.members.setdefault(identity, address)
+            self.members.update(data)
             self.is_asked.set()
             return "GOT_IT"
         if name == "I_AM_LEADER":

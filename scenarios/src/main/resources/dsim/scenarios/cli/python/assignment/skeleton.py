@@ -51,7 +51,7 @@ class Member(socketserver.ThreadingTCPServer):
             sys.exit(f"the GCD has answered {self.members!r}")
 
     def on_message(self, name: str, data: Any) -> str | None:
-        """Called in a thread of its own for each message. Returns the answer, or None."""
+        """Called in a thread of its own for each message. Returns the answer, or None. The sender waits meanwhile."""
         print("received", name, data)  # Your part: ELECT and I_AM_LEADER.
         return None
 
