@@ -134,15 +134,19 @@ final class GradeCommand implements Callable<Integer> {
         ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
         JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);
         try (Journal journal = place.journal();
-                Interruption interruption = new Interruption(console)) {
-            Grading grading = new Grading(plan, journal, console.clock(), interruption);
+                Interruption interruption = new Interruption(console);
+                Percent progress = new Percent(console, "students", students.size())) {
+            Grading grading = new Grading(plan, journal, console.clock(), interruption, remark -> {
+                progress.clear();
+                console.report(remark + "; Ctrl-C prints the finished rows");
+            });
             ImmutableSet<Variation> fair = solution.flatMap(teachers -> grading.markReference(teachers, wanted))
                     .filter(mark -> !interruption.isWanted())
                     .map(GradeCommand::variationsOf)
                     .orElse(wanted);
             List<Mark> marks = forEach(
                     students,
-                    "students",
+                    progress,
                     interruption,
                     student -> grading.mark(student, fair)
                             .filter(mark ->
@@ -157,8 +161,11 @@ final class GradeCommand implements Callable<Integer> {
             Map<String, String> links = new HashMap<>();
             files.page().ifPresent(page -> {
                 StudentPages pages = new StudentPages(console, page, report, grading, interruption);
-                for (StudentPages.Page each :
-                        forEach(marks, "pages", interruption, mark -> Optional.of(pages.of(mark)))) {
+                for (StudentPages.Page each : forEach(
+                        marks,
+                        new Percent(console, "pages", marks.size()),
+                        interruption,
+                        mark -> Optional.of(pages.of(mark)))) {
                     pages.write(each);
                     links.put(each.student(), each.name());
                 }
@@ -183,10 +190,10 @@ final class GradeCommand implements Callable<Integer> {
 
     /** The results in the order of the tasks. */
     private <T, R> List<R> forEach(
-            List<T> tasks, String noun, Interruption interruption, Function<T, Optional<R>> work) {
+            List<T> tasks, Percent progress, Interruption interruption, Function<T, Optional<R>> work) {
         SortedMap<Integer, R> results = new TreeMap<>();
         Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
-        try (Percent progress = new Percent(console, noun, tasks.size())) {
+        try (progress) {
             WorkerPool.<Integer, Optional<R>>work(
                     jobs.count(true),
                     () -> next.hasNext() && !interruption.isWanted() ? Optional.of(next.next()) : Optional.empty(),

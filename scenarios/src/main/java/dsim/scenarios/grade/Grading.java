@@ -1,5 +1,6 @@
 package dsim.scenarios.grade;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel. */
 public final class Grading {
@@ -43,6 +45,7 @@ public final class Grading {
     private final Journal journal;
     private final Ticker clock;
     private final TraceSink events;
+    private final Consumer<String> remarks;
 
     /** The runs that this grading has made or counted as reused, by their keys and seeds. */
     private final Set<String> known = new HashSet<>();
@@ -53,8 +56,10 @@ public final class Grading {
      * Creates a grading.
      *
      * @param events sees all events; may stop a run
+     * @param remarks receives a sentence on each folder whose seeds take longer than one run may
      */
-    public Grading(Plan plan, Journal journal, Ticker clock, TraceSink events) {
+    public Grading(Plan plan, Journal journal, Ticker clock, TraceSink events, Consumer<String> remarks) {
+        this.remarks = remarks;
         this.plan = plan;
         this.journal = journal;
         this.clock = clock;
@@ -136,7 +141,13 @@ public final class Grading {
     private void hunt(Submission submission, ScenarioDraft draft, List<Seed> seeds, List<GradedRun> runs) {
         Scenario scenario = Submission.compiled(draft);
         String key = Journal.keyOf(scenario, draft.text() + plan.isAimed() + submission.teachers());
+        Stopwatch watch = Stopwatch.createStarted(clock);
         for (Seed seed : seeds) {
+            if (watch.isRunning() && watch.elapsed().compareTo(plan.runLimit()) > 0) {
+                remarks.accept(submission.folder() + " has taken "
+                        + watch.stop().elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size()
+                        + " seeds");
+            }
             GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), submission)));
             runs.add(run);
             if (run.isLast()) {

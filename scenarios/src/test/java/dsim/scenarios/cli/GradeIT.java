@@ -148,6 +148,12 @@ class GradeIT {
             }
         };
 
+        lab.write("ida/a.py", "pass");
+
+        Shell.in(lab.directory())
+                .with(fast)
+                .run("grade", "s.yaml", "ida", "--for", "10s")
+                .assertSays(0, "ida has taken", "of 20 seeds; Ctrl-C prints");
         Shell.in(lab.directory())
                 .with(fast)
                 .run("grade", "s.yaml", "gus")

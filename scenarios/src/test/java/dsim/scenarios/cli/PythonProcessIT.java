@@ -162,6 +162,8 @@ class PythonProcessIT {
         while time.time() < end: waits += 1; poll(0.001)                         | 3 | true
         while time.time() < end: waits += 1; poll(0.001)                         | 2 | false
         while time.time() < end: waits += 1; poll(0.001); waits % 9 or print(1)  | 3 | false
+        while time.time() < end: waits += 1; poll(0); time.sleep(0.001)          | 3 | true
+        while time.time() < end: waits += 1; time.sleep(0.001)                   | 3 | false
         while waits < 2000: waits += 1; poll(0.001)                              | 3 | false
         while waits < 2000: waits += 1; run(asyncio.sleep(0.001))                | 3 | false
         """)
@@ -170,12 +172,32 @@ class PythonProcessIT {
             import asyncio, selectors
             poll, run = selectors.DefaultSelector().select, asyncio.new_event_loop().run_until_complete
             waits, end = 0, time.time() + 2
-            """ + loop + "\nprint('on time:', abs(time.time() - end) < 0.05, 'few waits:', waits < 300)");
+            """ + loop + "\nprint('on time:', abs(time.time() - end) < 0.11, 'few waits:', waits < 300)");
 
         Shell.Said said = lab.run("nodes: {a: {python: a.py, edition: " + edition + "}}");
 
         said.assertSays(0, "on time: True few waits: " + (oversleeps ? "True" : "False"));
         assertEquals(oversleeps, said.out().contains("a.py:5: polling loop"));
+    }
+
+    @Test
+    void wakesALoopThatOversleepsForEachMessage() throws IOException {
+        lab.write("a.py", """
+            s = socket.socket(type=socket.SOCK_DGRAM); s.bind(('localhost', 7500)); s.setblocking(False)
+            while time.time():
+                try: print('late' if time.time() - float(s.recv(99)) > 0.002 else 'prompt')
+                except BlockingIOError: time.sleep(0.001)
+            """);
+        lab.write("b.py", """
+            while not time.sleep(random.uniform(0.5, 1)):
+                socket.socket(type=socket.SOCK_DGRAM).sendto(str(time.time()).encode(), ('localhost', 7500))
+            """);
+
+        lab.run("""
+            network: {latency: 0.5ms}
+            nodes: {a: {python: a.py}, b: {python: b.py}}
+            expect: [{always: {never-prints: late}}, {finally: {prints: prompt, times: 15}}]
+            """).assertSays(0, "polling loop");
     }
 
     @Test

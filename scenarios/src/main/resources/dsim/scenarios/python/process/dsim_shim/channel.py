@@ -12,8 +12,8 @@ from typing import NoReturn
 
 BUFFERED_COMMANDS = 256
 
-actions = 0
-"""How many commands other than `idle` the process has sent."""
+activity = 0
+"""How many lines other than `idle` and `run` have passed."""
 
 _descriptor = -1
 _commands: list[str] = []
@@ -38,8 +38,8 @@ def decode(word: str) -> str:
 
 
 def send(*words: object) -> None:
-    global actions
-    actions += words[0] != "idle"
+    global activity
+    activity += words[0] != "idle"
     _commands.append(" ".join(map(str, words)) + "\n")
     if len(_commands) >= BUFFERED_COMMANDS:
         flush()
@@ -56,6 +56,7 @@ def flush() -> None:
 
 
 def receive() -> list[str]:
+    global activity
     flush()
     while (end := _received.find(b"\n")) < 0:
         try:
@@ -64,6 +65,7 @@ def receive() -> list[str]:
             _exit(0)
     line = _received[:end].decode()
     del _received[: end + 1]
+    activity += not line.startswith("run ")
     return line.split(" ")
 
 

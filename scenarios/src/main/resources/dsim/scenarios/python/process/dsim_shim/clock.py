@@ -10,7 +10,7 @@ import time
 from time import asctime, gmtime, localtime, strftime
 from typing import Any
 
-from . import channel, scheduler
+from . import channel, scheduler, slack
 from .patching import replace, replace_in_c_class
 
 READING_NANOS = 1000
@@ -81,7 +81,7 @@ def _sleep(seconds: float) -> None:
         raise ValueError("sleep length must be non-negative")
     if seconds == 0:
         scheduler.let_others_run()
-    scheduler.wait(None, seconds and max(seconds, SHORTEST_SLEEP_SECONDS))
+    slack.sleep(seconds and max(seconds, SHORTEST_SLEEP_SECONDS))
 
 
 def _localtime(seconds: float | None = None) -> time.struct_time:

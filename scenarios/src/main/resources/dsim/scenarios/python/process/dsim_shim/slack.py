@@ -10,15 +10,18 @@ import sys
 
 from . import channel, reports, scheduler
 
-LONGEST_SECONDS = 0.01
+SHORT_SECONDS = 0.01
+"""Other waits are exact."""
+
+LONGEST_SECONDS = 0.1
 
 SHARE = 0.1
-"""A wait takes at most this share of the time since the process last acted, so no period grows by more."""
+"""A wait takes at most this share of the time since the last message or line, so no period grows by more."""
 
 is_on = False
 
-_actions = 0
-_acted_at = 0
+_activity = 0
+_active_at = 0
 
 
 def _is_own_loop() -> bool:
@@ -30,13 +33,24 @@ def _is_own_loop() -> bool:
 
 
 def added_to(seconds: float) -> float:
-    """The time that `select` or `poll` waits for a timeout."""
-    global _actions, _acted_at
-    if _actions != channel.actions:
-        _actions, _acted_at = channel.actions, scheduler.now
-    longer = min(LONGEST_SECONDS, SHARE * (scheduler.now - _acted_at) / 1e9)
+    """The time that a polling loop waits for a timeout."""
+    global _activity, _active_at
+    if _activity != channel.activity:
+        _activity, _active_at = channel.activity, scheduler.now
+    longer = min(LONGEST_SECONDS, SHARE * (scheduler.now - _active_at) / 1e9)
     has_read_clock = scheduler.now > scheduler.step_time
-    if is_on and longer > seconds and has_read_clock and _is_own_loop():
-        reports.warn("polling loop: to keep the run fast, its timeouts expire up to 10 ms late")
+    if is_on and seconds < min(longer, SHORT_SECONDS) and has_read_clock and _is_own_loop():
+        reports.warn("polling loop: to keep the run fast, its timeouts expire up to 100 ms late")
         return longer
     return seconds
+
+
+def sleep(seconds: float) -> None:
+    """A thread that polls its sockets between sleeps may oversleep, but only until the next event of its node."""
+    if seconds and scheduler.current.multiplexes and (longer := added_to(seconds)) > seconds:
+        began, step_time = scheduler.now, scheduler.step_time
+        scheduler.wait(lambda: scheduler.step_time != step_time, longer)
+        seconds -= (scheduler.now - began) / 1e9
+        if seconds <= 0:
+            return
+    scheduler.wait(None, seconds)
