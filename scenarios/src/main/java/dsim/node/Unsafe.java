@@ -2,7 +2,7 @@ package dsim.node;
 
 import org.jspecify.annotations.Nullable;
 
-/** Stands for {@code jdk.internal.misc.Unsafe}, which the compiler hides. The name is replaced when the runtime is installed. */
+/** Replaces {@code jdk.internal.misc.Unsafe}, which the compiler hides. The name is replaced when the runtime is installed. */
 public abstract class Unsafe {
 
     public static native Unsafe getUnsafe();

@@ -9,7 +9,7 @@ import java.util.Optional;
 record Evidence(Party process, long atNanos, Property.Event event) {
 
     /**
-     * A node, or a thread that stands for a process.
+     * A node, or a thread that acts as a process.
      *
      * @param thread empty for the node itself
      */

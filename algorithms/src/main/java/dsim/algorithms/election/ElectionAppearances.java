@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Shows whom each node follows and who is electing. A leader that should not lead, and one that is missing, stand out. */
+/** Shows the leader of each node, and which nodes are electing. A leader that should not lead, and one that is missing, stand out. */
 public final class ElectionAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final Leadership leadership = new Leadership();

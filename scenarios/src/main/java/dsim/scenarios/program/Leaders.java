@@ -151,7 +151,7 @@ final class Leaders implements RoleTracker {
         return ImmutableList.copyOf(leadingSinceNanos.keySet());
     }
 
-    /** Whom a node follows, which may be {@link WatchRule#NONE} or {@link WatchRule#OTHER}; empty if it leads or takes no part. */
+    /** The leader of a follower, which may be {@link WatchRule#NONE} or {@link WatchRule#OTHER}; empty if it leads or takes no part. */
     Optional<String> followedBy(Address node) {
         return Optional.ofNullable(accepted.get(node)).filter(leader -> !isSelf(leader, node));
     }
@@ -230,7 +230,7 @@ final class Leaders implements RoleTracker {
                 exited);
     }
 
-    /** Whom a node follows although none leads, as a further clause. The rules may have missed who that is. */
+    /** The leader that a node follows although none leads, as a further clause. The rules may have missed its identity. */
     private String namedLeader(Map<Address, String> opinions) {
         return opinions.entrySet().stream()
                 .filter(each -> !List.of(WatchRule.NONE, WatchRule.OTHER).contains(each.getValue()))

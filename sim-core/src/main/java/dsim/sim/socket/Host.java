@@ -215,7 +215,7 @@ public final class Host {
         Optional.ofNullable(connections.get(socket)).ifPresent(TcpEndpoint::awaitRoom);
     }
 
-    /** The connections on which the process waits for that event in vain, until their peers read. */
+    /** The connections on which the process waits for that event until their peers read. */
     public ImmutableList<Stall> stalls() {
         return connections.values().stream()
                 .flatMap(endpoint -> endpoint.stall().stream())
