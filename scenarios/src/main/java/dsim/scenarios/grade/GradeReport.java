@@ -128,7 +128,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                         .map(words -> "; seed " + run.seed() + ": " + words)
                         .orElse("");
             }
-            case LEFT_OPEN, NO_RESULT, BROKEN, NOT_STARTED, OTHER_FILES -> "; " + finding.observed();
+            case LEFT_OPEN, NO_RESULT, ENDLESS, BROKEN, NOT_STARTED, OTHER_FILES -> "; " + finding.observed();
             default -> "";
         };
     }
@@ -138,19 +138,16 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
         Mark.Kind kind = mark.finding().kind();
         String exits = mark.runsWithExit() == 0 ? "" : "exited with an error" + share(mark.runsWithExit(), mark);
         String alsoExits = exits.isEmpty() ? "" : "; " + exits;
+        String need = mark.need()
+                .map(each -> need(each, mark.runs().get(mark.finding().run()).seed()))
+                .orElse("");
         return switch (kind) {
             case PASSED -> exits;
             case FAILED_CHECK ->
-                String.join(", ", mark.checks())
-                        + share(mark.failedRuns().size(), mark)
-                        + mark.need().map(GradeReport::need).orElse("")
-                        + alsoExits;
+                String.join(", ", mark.checks()) + share(mark.failedRuns().size(), mark) + need + alsoExits;
             case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
-                kind
-                        + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "")
-                        + mark.need().map(GradeReport::need).orElse("")
-                        + alsoExits;
-            case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + alsoExits;
+                kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + need + alsoExits;
+            case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + need + alsoExits;
             case NO_PROGRAM, OTHER_FILES, BROKEN, NOT_STARTED -> kind.toString();
         };
     }
@@ -159,11 +156,11 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
         return " (" + runs + " of " + Numbers.counted(mark.runs().size(), "seed") + ")";
     }
 
-    private static String need(Mark.Need need) {
+    private static String need(Mark.Need need, Seed first) {
         String nouns = Variation.nouns(need.variations());
         return need.passesWithout()
                 ? "; needs " + nouns + ", and passes without"
-                : "; the first of them needs " + nouns;
+                : "; seed " + first + " needs " + nouns;
     }
 
     private static String keys(List<Variation> variations) {

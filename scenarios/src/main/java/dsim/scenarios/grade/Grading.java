@@ -77,6 +77,7 @@ public final class Grading {
             Mark mark = hunt(submission, variations, plan.seeds());
             Mark.Finding finding = mark.finding();
             boolean isShownByRun = finding.kind() == Mark.Kind.FAILED_CHECK
+                    || finding.kind() == Mark.Kind.ENDLESS
                     || finding.kind() == Mark.Kind.UNTESTED
                             && mark.runs().get(finding.run()).summary().outcome() == Status.VACUOUS;
             ImmutableList<Variation> needed = isShownByRun ? needed(mark) : ImmutableList.of();
@@ -114,13 +115,16 @@ public final class Grading {
         return Sets.difference(variations, ImmutableSet.copyOf(some)).immutableCopy();
     }
 
-    /** The fewest variations with which the seed that decides a mark still does not pass. */
+    /** The fewest variations with which the seed that decides a mark still has its outcome. */
     private ImmutableList<Variation> needed(Mark mark) {
         Mark.Finding finding = mark.finding();
         Seed seed = plan.seeds().get(finding.run());
+        Status outcome = finding.run() < mark.runs().size()
+                ? mark.runs().get(finding.run()).summary().outcome()
+                : Status.FAIL;
         return Minimizer.minimal(mark.variations().asList(), left -> {
             Mark single = hunt(mark.submission(), ImmutableSet.copyOf(left), ImmutableList.of(seed));
-            return single.runs().isEmpty() || single.runs().get(0).summary().outcome() != Status.PASS;
+            return single.runs().isEmpty() || single.runs().get(0).summary().outcome() == outcome;
         });
     }
 
@@ -130,23 +134,31 @@ public final class Grading {
         Optional<ProgramException> obstacle = Optional.empty();
         try {
             if (submission.lack().isEmpty()) {
-                hunt(submission, submission.varied(variations), seeds, runs);
+                hunt(submission, variations, seeds, runs);
             }
         } catch (ProgramException e) {
             obstacle = Optional.of(e);
         }
-        return new Mark(submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty());
+        return Mark.of(submission, variations, runs, obstacle);
     }
 
-    private void hunt(Submission submission, ScenarioDraft draft, List<Seed> seeds, List<GradedRun> runs) {
+    /** A student who is slow and has failed gets no further seeds. */
+    private void hunt(
+            Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds, List<GradedRun> runs) {
+        ScenarioDraft draft = submission.varied(variations);
         Scenario scenario = Submission.compiled(draft);
         String key = Journal.keyOf(scenario, draft.text() + plan.isAimed() + submission.teachers());
         Stopwatch watch = Stopwatch.createStarted(clock);
+        boolean isSlow = false;
         for (Seed seed : seeds) {
-            if (watch.isRunning() && watch.elapsed().compareTo(plan.runLimit()) > 0) {
+            if (!isSlow && watch.elapsed().compareTo(plan.runLimit()) > 0) {
+                isSlow = true;
                 remarks.accept(submission.folder() + " has taken "
-                        + watch.stop().elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size()
-                        + " seeds");
+                        + watch.elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size() + " seeds");
+            }
+            if (isSlow
+                    && Mark.of(submission, variations, runs, Optional.empty()).result() == Mark.Result.FAILED) {
+                return;
             }
             GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), submission)));
             runs.add(run);

@@ -91,6 +91,14 @@ public record Mark(
      */
     public record Finding(Kind kind, int run, String observed) {}
 
+    static Mark of(
+            Submission submission,
+            ImmutableSet<Variation> variations,
+            List<GradedRun> runs,
+            Optional<ProgramException> obstacle) {
+        return new Mark(submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty());
+    }
+
     /** The first reason that applies. */
     public Finding finding() {
         boolean hasOtherWording = hasOtherWording();

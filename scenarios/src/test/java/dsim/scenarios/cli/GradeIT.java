@@ -108,6 +108,16 @@ class GradeIT {
     }
 
     @Test
+    void namesTheVariationOfAnEndlessLoop() throws IOException {
+        lab.write("s.yaml", READY + "nodes: {desk: {python: desk.py}, p: {python: ask.py, start: {at: 1s}}}");
+        lab.write("ann/desk.py", DESK.replace("'what?'", "[print('what?' * 400) for _ in iter(int, 1)]"));
+        lab.write("ann/ask.py", ASK);
+
+        lab.dsim("grade s.yaml ann --seeds 1..4")
+                .assertSays(1, "endless loop; needs TCP writes that merge or split, and passes without");
+    }
+
+    @Test
     void doesNotBlameAStudentForTheTeachersProgram() throws IOException {
         lab.write(
                 "s.yaml", READY + "nodes: {desk: {python: desk.py, folder: .}, p: {python: ask.py, start: {at: 1s}}}");
@@ -149,11 +159,15 @@ class GradeIT {
         };
 
         lab.write("ida/a.py", "pass");
+        lab.write("jon/a.py", "time.sleep(1); 1 / 0");
 
         Shell.in(lab.directory())
                 .with(fast)
                 .run("grade", "s.yaml", "ida", "--for", "10s")
                 .assertSays(0, "ida has taken", "of 20 seeds; Ctrl-C prints");
+        Shell.Said failed = Shell.in(lab.directory()).with(fast).run("grade", "s.yaml", "jon", "--for", "10s");
+        failed.assertSays(1, "jon FAILED always no-exception");
+        assertFalse(failed.out().contains("of 20 seeds)"), failed.out());
         Shell.in(lab.directory())
                 .with(fast)
                 .run("grade", "s.yaml", "gus")
