@@ -56,7 +56,7 @@ public final class ElectionDescription {
                         "two live nodes lead at once",
                         (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)))
                 .appearances(run -> new ElectionAppearances())
-                .report("elections", run -> new ElectionTable(counted, run.nodes()))
+                .report("elections", run -> new ElectionTable(counted))
                 .metric(
                         "election.messages",
                         Unit.COUNT,

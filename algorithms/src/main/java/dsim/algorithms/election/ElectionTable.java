@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import dsim.actor.Address;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -26,22 +25,18 @@ final class ElectionTable implements ReportObserver {
     private static final int LISTED_MAX = 6;
 
     private final ElectionHistory history;
-    private final ImmutableMap<Class<?>, String> counted;
     private final ImmutableSet<String> kinds;
-    private final ImmutableSet<Address> members;
     private final ElectionVerbs verbs = new ElectionVerbs();
 
-    /** Whether other programs take part. Their messages and their own elections are not in the history. */
-    private boolean hasOutsiders;
+    /** Whether users' programs take part. Their messages and their own elections are not in the history. */
+    private boolean hasPrograms;
 
     /**
      * Observes a run from its beginning.
      *
      * @param counted the messages of an election, each with the word under which it is counted
      */
-    ElectionTable(ImmutableMap<Class<?>, String> counted, List<Address> members) {
-        this.counted = counted;
-        this.members = ImmutableSet.copyOf(members);
+    ElectionTable(ImmutableMap<Class<?>, String> counted) {
         this.history = new ElectionHistory(counted);
         this.kinds = ImmutableSet.copyOf(counted.values());
     }
@@ -49,16 +44,9 @@ final class ElectionTable implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         history.on(event);
-        hasOutsiders |= event.kind() == TraceEvent.Kind.SEND && involvesOutsider(event);
-    }
-
-    /** An answer goes to the address of a connection, which is not that of a member. */
-    private boolean involvesOutsider(TraceEvent send) {
-        if (send.subject() instanceof Payload ofProgram) {
-            return verbs.kindOf(send, ofProgram).isPresent();
-        }
-        String kind = counted.get(send.subject().getClass());
-        return kind != null && !kind.equals(ElectionCost.OK) && !members.contains(send.peer());
+        hasPrograms |= event.kind() == TraceEvent.Kind.SEND
+                && event.subject() instanceof Payload message
+                && verbs.kindOf(event, message).isPresent();
     }
 
     @Override
@@ -71,10 +59,10 @@ final class ElectionTable implements ReportObserver {
                                 .map(clause -> "At the end, " + clause + ".")
                                 .orElse(""),
                         cost(),
-                        hasOutsiders ? "" : causes()),
+                        hasPrograms ? "" : causes()),
                 new Table(
                         "elections",
-                        rows.isEmpty() ? "" : hasOutsiders ? "Elections and messages of dsim's members" : "Elections",
+                        rows.isEmpty() ? "" : hasPrograms ? "Elections and messages of dsim's members" : "Elections",
                         ImmutableList.of(
                                 Column.numbers("begin", "begin", "s"),
                                 Column.numbers("starters", "starters", ""),
@@ -96,7 +84,7 @@ final class ElectionTable implements ReportObserver {
         }
         String sum =
                 Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
-        if (hasOutsiders) {
+        if (hasPrograms) {
             return "For elections, dsim's members send " + sum + ".";
         } else if (costs.size() == 1) {
             ObservedElection only = history.elections().get(0);
