@@ -438,6 +438,8 @@
                 <!-- Ends the runs of a student that take too long; their result is open. -->
                 <exclude>dsim/scenarios/grade/TimeLimit*</exclude>
                 <exclude>dsim/scenarios/grade/Grading.class</exclude>
+                <!-- Looks up what belongs to a payload in transit, since equal bytes may be parts of different writes. It iterates over none. -->
+                <exclude>dsim/scenarios/program/process/Traffic.class</exclude>
                 <!-- Finds files by the environment; their content is fixed by known hashes. -->
                 <exclude>dsim/algorithms/bitcoin/peer/MainBlocks*</exclude>
                 <!-- Ends a test when JUnit interrupts its thread. -->
