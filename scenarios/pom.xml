@@ -252,7 +252,9 @@
               </extraJars>
               <artifactSet>
                 <excludes>
-                  <exclude>com.google.*</exclude>
+                  <exclude>com.google.guava</exclude>
+                  <exclude>com.google.errorprone</exclude>
+                  <exclude>com.google.j2objc</exclude>
                 </excludes>
               </artifactSet>
               <filters combine.children="append">
