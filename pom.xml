@@ -421,19 +421,19 @@
                 <!-- Loads classes while a live command waits for its first connection. -->
                 <exclude>dsim/scenarios/live/WarmUp*</exclude>
                 <!-- Find Python, and notice a process that does not answer. -->
-                <exclude>dsim/scenarios/python/process/Interpreter*</exclude>
-                <exclude>dsim/scenarios/python/process/ForkServer*</exclude>
-                <exclude>dsim/scenarios/python/process/ShimProcess*</exclude>
+                <exclude>dsim/scenarios/program/python/Interpreter*</exclude>
+                <exclude>dsim/scenarios/program/python/ForkServer*</exclude>
+                <exclude>dsim/scenarios/program/python/ShimProcess*</exclude>
                 <exclude>dsim/scenarios/program/process/NodeConnection*</exclude>
-                <exclude>dsim/scenarios/python/process/CheckerProcess*</exclude>
+                <exclude>dsim/scenarios/program/python/CheckerProcess*</exclude>
                 <!-- The runtime of Java programs replaces threads and clocks; its launcher keeps a cache, and notices hangs. -->
                 <exclude>dsim/node/**</exclude>
-                <exclude>dsim/scenarios/jvm/Cache*</exclude>
-                <exclude>dsim/scenarios/jvm/JvmProcess*</exclude>
+                <exclude>dsim/scenarios/program/jvm/Cache*</exclude>
+                <exclude>dsim/scenarios/program/jvm/JvmProcess*</exclude>
                 <!-- Ask which JDK and operating system there are. -->
-                <exclude>dsim/scenarios/jvm/Jdk*</exclude>
-                <exclude>dsim/scenarios/jvm/Compilation*</exclude>
-                <exclude>dsim/scenarios/jvm/rewrite/**</exclude>
+                <exclude>dsim/scenarios/program/jvm/Jdk*</exclude>
+                <exclude>dsim/scenarios/program/jvm/Compilation*</exclude>
+                <exclude>dsim/scenarios/program/jvm/rewrite/**</exclude>
                 <exclude>dsim/scenarios/compile/ProgramFormat.class</exclude>
                 <!-- Ends the runs of a student that take too long; their result is open. -->
                 <exclude>dsim/scenarios/grade/TimeLimit*</exclude>
@@ -479,7 +479,7 @@
                 <exclude>dsim/scenarios/bench/**</exclude>
                 <exclude>dsim/scenarios/cli/**</exclude>
                 <!-- Says why the first run with a JDK takes longer. -->
-                <exclude>dsim/scenarios/jvm/Jdk.class</exclude>
+                <exclude>dsim/scenarios/program/jvm/Jdk.class</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -123,7 +123,7 @@ public final class Gcd implements AlgorithmProvider {
                 .example("nodes: {gcd: {run: gcd}, p: {run: gcd-bully, count: 7}}")
                 .with(ElectionDescription.of(GcdBullyConfig::handoverWithin, GroupMessage.COUNTED, GroupMessage.OTHERS))
                 .transport(config -> config.format().dialect() == Dialect.ANY
-                        ? new Imitation(config.format())
+                        ? new AdaptiveTransport(config.format())
                         : GroupTransport.peer(config.format()))
                 .deadlines(config ->
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))

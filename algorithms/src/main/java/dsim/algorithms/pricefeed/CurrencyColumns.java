@@ -2,10 +2,10 @@ package dsim.algorithms.pricefeed;
 
 import dsim.document.Numbers;
 import dsim.reports.table.Cells;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ final class CurrencyColumns {
     private static final TableKind KIND =
             new TableKind(row -> row.has(Cells::isNumber), QuoteCells.TIME + "|date|[0-9]*[a-z]{3}|(fx)?[a-z]{6}");
 
-    private final TextTable table;
+    private final DelimitedTable table;
     private final List<Integer> prices;
 
     /** The column with the currency of each row. */
@@ -38,7 +38,7 @@ final class CurrencyColumns {
     private final QuoteCells cells;
     private int quotes;
 
-    private CurrencyColumns(TextTable table, List<Integer> prices, Optional<Integer> bases) {
+    private CurrencyColumns(DelimitedTable table, List<Integer> prices, Optional<Integer> bases) {
         this.table = table;
         this.prices = prices;
         this.bases = bases;
@@ -53,7 +53,7 @@ final class CurrencyColumns {
 
     /** Reads a table; empty if it has another shape. */
     static Optional<QuoteTable> read(String text) {
-        TextTable table = TextTable.read(text, KIND, new TableOptions(true, Optional.empty()));
+        DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
         List<Integer> prices = table.columns(column -> isMarket(name(table, column)));
         List<Integer> codes = table.sample().isEmpty()
                 ? List.of()
@@ -68,7 +68,7 @@ final class CurrencyColumns {
     }
 
     /** The Bank of Canada calls its columns {@code FXUSDCAD}. */
-    private static String name(TextTable table, int column) {
+    private static String name(DelimitedTable table, int column) {
         String name = table.name(column);
         return name.startsWith("FX") && QuoteCells.isPair(name.substring(2)) ? name.substring(2) : name;
     }

@@ -1,9 +1,9 @@
 package dsim.algorithms.pricefeed;
 
 import dsim.reports.table.Cells;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.util.List;
 
 /** Refuses a table of rates whose quotes would be wrong if a column has another meaning than dsim assumes. */
@@ -19,7 +19,7 @@ final class DoubtfulColumns {
      *
      * @param hasBothSides whether the prices are bids and asks, which include the spread
      */
-    static void refuseCosts(TextTable table, List<Integer> used, boolean hasBothSides) {
+    static void refuseCosts(DelimitedTable table, List<Integer> used, boolean hasBothSides) {
         for (int column : table.columnsNamed(COSTS + (hasBothSides ? "" : "|.*spread.*"))) {
             for (TableRow row : used.contains(column) ? List.<TableRow>of() : table.rows()) {
                 if (row.cell(column).matches(".*[1-9].*")) {
@@ -39,7 +39,7 @@ final class DoubtfulColumns {
      *
      * @param time a column that would be read as numbers
      */
-    static void refuseTimes(TextTable table, int time, boolean hasUnit, List<Integer> dates) {
+    static void refuseTimes(DelimitedTable table, int time, boolean hasUnit, List<Integer> dates) {
         List<TableRow> rows = table.sample();
         if (rows.isEmpty() || rows.stream().allMatch(row -> QuoteCells.isUnixTime(row.cell(time)))) {
             return;
@@ -63,7 +63,7 @@ final class DoubtfulColumns {
         }
     }
 
-    private static TableException mistake(TextTable table, int column, String reason) {
+    private static TableException mistake(DelimitedTable table, int column, String reason) {
         TableRow first = table.sample().get(0);
         return table.mistake(first, column, Cells.shown(first.cell(column)) + reason);
     }

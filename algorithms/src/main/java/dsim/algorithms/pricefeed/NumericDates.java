@@ -2,7 +2,7 @@ package dsim.algorithms.pricefeed;
 
 import dsim.reports.table.Cells;
 import dsim.reports.table.DecimalMark;
-import dsim.reports.table.TextTable;
+import dsim.reports.table.DelimitedTable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -24,14 +24,14 @@ final class NumericDates {
     private NumericDates() {}
 
     /** The columns with the name of a date whose numbers are too large for a count, and too small for seconds since 1970. */
-    static List<Integer> columns(TextTable table) {
+    static List<Integer> columns(DelimitedTable table) {
         return table.columnsOf(cell -> cell.matches("([0-9]{4,8}|[0-9]{2}[., ][0-9]{3})([.,][0-9]+)?")).stream()
                 .filter(column -> isNamed(table, column))
                 .toList();
     }
 
     /** Whether a column has the name of a date. */
-    static boolean isNamed(TextTable table, int column) {
+    static boolean isNamed(DelimitedTable table, int column) {
         return Cells.key(table.name(column)).matches(NAMES);
     }
 

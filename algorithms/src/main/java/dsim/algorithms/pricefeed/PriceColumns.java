@@ -3,8 +3,8 @@ package dsim.algorithms.pricefeed;
 import com.google.common.collect.ImmutableList;
 import dsim.reports.table.Cells;
 import dsim.reports.table.DecimalMark;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -38,7 +38,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
      * @param unitNames the names that mean units
      * @param single finds the price if the table has no bid and ask
      */
-    static PriceColumns named(TextTable table, String unitNames, IntSupplier single) {
+    static PriceColumns named(DelimitedTable table, String unitNames, IntSupplier single) {
         Optional<Integer> units = table.columnsNamed(unitNames).stream()
                 .filter(table.columnsOf(Cells::hasDigit)::contains)
                 .findFirst();
@@ -52,7 +52,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
      * The last two columns of a table without a header, if they can only be bid and ask: both have decimals, and in nine rows of ten
      * the second is at most 5 % above the first. The other rows may be crossed quotes.
      */
-    static Optional<PriceColumns> lastAsBidAndAsk(TextTable table) {
+    static Optional<PriceColumns> lastAsBidAndAsk(DelimitedTable table) {
         List<TableRow> rows = table.sample();
         int ask = rows.stream().mapToInt(TableRow::width).max().orElse(0) - 1;
         List<Integer> both = List.of(ask - 1, ask);
@@ -74,7 +74,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
         return mark.plain(cell).map(Double::parseDouble).orElse(Double.NaN);
     }
 
-    private static Optional<List<Integer>> pair(TextTable table, String bid, String ask) {
+    private static Optional<List<Integer>> pair(DelimitedTable table, String bid, String ask) {
         List<Integer> bids = table.columnsNamed(bid);
         List<Integer> asks = table.columnsNamed(ask);
         return bids.isEmpty() || asks.isEmpty()
@@ -84,7 +84,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
     }
 
     /** Banks name the lower price "buy", and brokers the higher one. */
-    private static Optional<List<Integer>> bankPair(TextTable table) {
+    private static Optional<List<Integer>> bankPair(DelimitedTable table) {
         return pair(table, "buy(ing)?(price|rate)?", "sell(ing)?(price|rate)?")
                 .filter(table.columnsOf(Cells::isNumber)::containsAll)
                 .map(both -> {
@@ -97,7 +97,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
     }
 
     /** Refuses a table with a column that may change the meaning of its prices, other than those that are used. */
-    static void refuseOthers(TextTable table, List<Integer> used) {
+    static void refuseOthers(DelimitedTable table, List<Integer> used) {
         for (int column : table.columns(each -> !used.contains(each))) {
             List<String> values =
                     table.sample().stream().map(row -> row.cell(column)).toList();
@@ -133,7 +133,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
     }
 
     /** The number of units of a row. */
-    long units(TextTable table, TableRow row) {
+    long units(DelimitedTable table, TableRow row) {
         if (units.isEmpty()) {
             return 1;
         }

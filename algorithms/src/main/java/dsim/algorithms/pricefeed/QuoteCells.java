@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.table.Cells;
 import dsim.reports.table.DecimalMark;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import dsim.reports.table.TimeUnits;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -41,7 +41,7 @@ final class QuoteCells {
             "min", BigDecimal.valueOf(60_000_000),
             "h", BigDecimal.valueOf(3_600_000_000L));
 
-    private final TextTable table;
+    private final DelimitedTable table;
     private final DecimalMark mark;
     private final Optional<String> timeUnit;
 
@@ -60,7 +60,7 @@ final class QuoteCells {
      * @param time the column of the times; -1 if there is none
      * @param prices the columns of the prices
      */
-    QuoteCells(TextTable table, int time, List<Integer> prices) {
+    QuoteCells(DelimitedTable table, int time, List<Integer> prices) {
         this.table = table;
         dates = dateColumns(table);
         numericDates = NumericDates.columns(table);
@@ -74,7 +74,7 @@ final class QuoteCells {
     }
 
     /** The columns of dates, in any notation. */
-    static List<Integer> dateColumns(TextTable table) {
+    static List<Integer> dateColumns(DelimitedTable table) {
         List<Integer> written = table.columnsOf(CalendarTime::matches);
         List<Integer> plain = written.isEmpty() ? NumericDates.columns(table) : written;
         return plain.isEmpty() ? table.columnsOf(SlashDates::matches) : plain;

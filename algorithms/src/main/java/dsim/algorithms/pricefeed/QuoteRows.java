@@ -1,10 +1,10 @@
 package dsim.algorithms.pricefeed;
 
 import dsim.reports.table.Cells;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,7 +52,7 @@ final class QuoteRows {
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
     static QuoteTable read(String text, boolean isFile) {
-        TextTable table = TextTable.read(text, KIND, new TableOptions(true, Optional.empty()));
+        DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
         Optional<Columns> named = ticks(table).or(() -> named(table));
         if (named.isEmpty()) {
             PriceColumns.refuseOthers(table, List.of());
@@ -78,7 +78,7 @@ final class QuoteRows {
     }
 
     /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */
-    private static void add(TextTable table, TableRow row, Columns at, QuoteCells cells) {
+    private static void add(DelimitedTable table, TableRow row, Columns at, QuoteCells cells) {
         long micros = cells.micros(row, at.time());
         String pair = row.cell(at.base());
         boolean isPaired = at.base() == at.quote();
@@ -97,7 +97,7 @@ final class QuoteRows {
     }
 
     /** Rows without a header that have the currencies and perhaps a time, and end with bid and ask. */
-    private static Optional<Columns> ticks(TextTable table) {
+    private static Optional<Columns> ticks(DelimitedTable table) {
         List<Integer> codes = table.columnsOf(QuoteCells::isCode);
         List<Integer> currencies = codes.isEmpty() ? pairs(table) : codes;
         if (table.hasHeader() || currencies.size() != (codes.isEmpty() ? 1 : 2)) {
@@ -119,7 +119,7 @@ final class QuoteRows {
         });
     }
 
-    private static Optional<Columns> named(TextTable table) {
+    private static Optional<Columns> named(DelimitedTable table) {
         List<Integer> codes = table.columnsOf(QuoteCells::isCode);
         List<Integer> pairs = pairs(table);
         if (!table.hasHeader() && pairs.equals(List.of(1)) && TableRow.usualSize(table.sample()) == 3) {
@@ -157,7 +157,7 @@ final class QuoteRows {
     }
 
     /** The columns that may have pairs. Any word of six capitals looks like one, so a name or a slash takes precedence. */
-    private static List<Integer> pairs(TextTable table) {
+    private static List<Integer> pairs(DelimitedTable table) {
         List<Integer> all = table.columnsOf(QuoteCells::isPair);
         return Stream.of(
                         table.columnsOf(cell -> QuoteCells.isPair(cell) && cell.contains("/")),
@@ -168,7 +168,7 @@ final class QuoteRows {
     }
 
     /** Finds time and price beside the currencies. */
-    private static Columns beside(TextTable table, int base, int quote) {
+    private static Columns beside(DelimitedTable table, int base, int quote) {
         String units = PriceColumns.UNITS + (quote < 0 ? "|" + PriceColumns.AMOUNT : "");
         List<Integer> dates = QuoteCells.dateColumns(table);
         List<Integer> numbers =
@@ -197,7 +197,7 @@ final class QuoteRows {
     }
 
     /** The column with the usual name, with another known name, or else the only one whose cells fit. */
-    private static int column(TextTable table, String names, String usual, List<Integer> fitting) {
+    private static int column(DelimitedTable table, String names, String usual, List<Integer> fitting) {
         List<Integer> exact = table.columnsNamed(usual);
         List<Integer> named = exact.isEmpty() ? table.columnsNamed(names) : exact;
         return table.only(
@@ -208,14 +208,14 @@ final class QuoteRows {
                         : "name the columns in a first line such as time,pair,bid,ask,volume");
     }
 
-    private static List<Integer> without(TextTable table, List<Integer> columns, String names) {
+    private static List<Integer> without(DelimitedTable table, List<Integer> columns, String names) {
         return columns.stream()
                 .filter(column -> !table.columnsNamed(names).contains(column))
                 .toList();
     }
 
     /** Words may follow the price; a further number could be the price, or its decimals. */
-    private static Columns positions(TextTable table, TableRow row) {
+    private static Columns positions(DelimitedTable table, TableRow row) {
         int base = QuoteCells.isCode(row.cell(0)) || row.cells().size() == 3 ? 0 : 1;
         if (row.cells().size() < 3 || row.cells().stream().skip(base + 3L).anyMatch(Cells::isNumber)) {
             throw table.mistake(

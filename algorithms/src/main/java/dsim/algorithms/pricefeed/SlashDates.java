@@ -1,8 +1,8 @@
 package dsim.algorithms.pricefeed;
 
 import dsim.reports.table.Cells;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,13 +13,13 @@ final class SlashDates {
     private static final Pattern DATE = Pattern.compile("([0-9]{1,2})([-/])([0-9]{1,2})\\2([0-9]{4})");
     private static final int MONTHS = 12;
 
-    private final TextTable table;
+    private final DelimitedTable table;
     private final int column;
 
     /** Empty if no date of the column shows it. */
     private final Optional<Boolean> isDayFirst;
 
-    SlashDates(TextTable table, int column) {
+    SlashDates(DelimitedTable table, int column) {
         this.table = table;
         this.column = column;
         isDayFirst = order(table, column);
@@ -29,7 +29,7 @@ final class SlashDates {
         return DATE.matcher(cell).lookingAt();
     }
 
-    private static Optional<Boolean> order(TextTable table, int column) {
+    private static Optional<Boolean> order(DelimitedTable table, int column) {
         for (TableRow row : table.rows()) {
             Matcher date = DATE.matcher(row.cell(column));
             if (date.lookingAt() && Math.max(number(date, 1), number(date, 3)) > MONTHS) {

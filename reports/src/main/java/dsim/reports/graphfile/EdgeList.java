@@ -5,11 +5,11 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.reports.table.Cells;
 import dsim.reports.table.Comments;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +33,11 @@ final class EdgeList {
 
     private static final int HEAD_LINES = 50;
 
-    private final TextTable table;
+    private final DelimitedTable table;
     private final int source;
     private final int target;
 
-    private EdgeList(TextTable table) {
+    private EdgeList(DelimitedTable table) {
         this.table = table;
         if (isNamed(table)) {
             source = table.only(table.columnsNamed(SOURCE), "the source", "rename one");
@@ -52,7 +52,7 @@ final class EdgeList {
     /** Whether a text shows that it is an edge list: by its header, by its first comment, or by NetworkX's attributes. */
     static boolean matches(String text) {
         List<String> head = text.lines().limit(HEAD_LINES).toList();
-        TextTable table = table(String.join("\n", head));
+        DelimitedTable table = table(String.join("\n", head));
         return isNamed(table)
                 || KIND_OF_GRAPH.matcher(text).lookingAt()
                         && TableRow.usualSize(table.sample()) > 1
@@ -68,7 +68,7 @@ final class EdgeList {
         return COMMENTED_HEADER.matcher(line).lookingAt();
     }
 
-    private static boolean isNamed(TextTable table) {
+    private static boolean isNamed(DelimitedTable table) {
         return !table.columnsNamed(SOURCE).isEmpty()
                 && !table.columnsNamed(TARGET).isEmpty();
     }
@@ -78,15 +78,15 @@ final class EdgeList {
         return brace > 0 && line.stripTrailing().endsWith("}") ? line.substring(0, brace - 1) : line;
     }
 
-    private static TextTable table(String text) {
-        return TextTable.read(text, KIND, COLUMNS);
+    private static DelimitedTable table(String text) {
+        return DelimitedTable.read(text, KIND, COLUMNS);
     }
 
-    private static TextTable edges(String text) {
+    private static DelimitedTable edges(String text) {
         String plain = text.contains("{")
                 ? text.lines().map(EdgeList::withoutAttributes).collect(Collectors.joining("\n"))
                 : text;
-        TextTable table = table(Hashtags.masked(plain, EdgeList::table));
+        DelimitedTable table = table(Hashtags.masked(plain, EdgeList::table));
         if (table.sample().isEmpty()) {
             throw new TableException(1, "the file contains no edges");
         }
@@ -216,7 +216,7 @@ final class EdgeList {
      * @throws TableException with the options for both readings
      */
     static void refuseDoubtful(String text) {
-        TextTable table = table(Lines.head(text));
+        DelimitedTable table = table(Lines.head(text));
         List<TableRow> rows = table.sample();
         if (rows.size() < 4 || TableRow.usualSize(rows) < 2) {
             return;

@@ -1,9 +1,9 @@
 package dsim.reports.graphfile;
 
 import dsim.reports.table.Cells;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableRow;
 import dsim.reports.table.TableRows;
-import dsim.reports.table.TextTable;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,11 +24,11 @@ final class Hashtags {
      *
      * @param reader reads a text as a table of edges
      */
-    static String masked(String text, Function<String, TextTable> reader) {
+    static String masked(String text, Function<String, DelimitedTable> reader) {
         if (!MARK.matcher(text).find()) {
             return text;
         }
-        TextTable table = reader.apply(mask(Lines.head(text)));
+        DelimitedTable table = reader.apply(mask(Lines.head(text)));
         List<TableRow> sample = table.sample();
         int size = TableRow.usualSize(sample);
         Predicate<String> isEdge = line -> MARK.matcher(line).find()

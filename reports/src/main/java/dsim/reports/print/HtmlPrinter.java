@@ -205,7 +205,7 @@ public final class HtmlPrinter {
                 && !table.title().isEmpty()
                 && !table.rows().isEmpty()) {
             title(section);
-            table(TableText.shown(table));
+            table(TextTablePrinter.shown(table));
         }
     }
 

@@ -19,7 +19,7 @@ public final class MarkdownPrinter {
             if (section instanceof Table table && !table.title().isEmpty()) {
                 text.append(text.length() == 0 ? "" : "\n");
                 text.append(escaped(table.title())).append(":\n\n");
-                print(TableText.shown(table), text);
+                print(TextTablePrinter.shown(table), text);
             }
         }
         return text.toString();

@@ -116,7 +116,7 @@ public final class TextPrinter {
                 && isShown(section)
                 && !table.rows().isEmpty()) {
             title(section);
-            TableText.print(table, text, isBrief ? BRIEF_ROWS_MAX : ROWS_MAX);
+            TextTablePrinter.print(table, text, isBrief ? BRIEF_ROWS_MAX : ROWS_MAX);
         }
     }
 

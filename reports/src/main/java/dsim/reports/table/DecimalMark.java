@@ -44,7 +44,7 @@ public enum DecimalMark {
      *
      * @throws TableException if all marks may as well separate thousands
      */
-    static DecimalMark of(TextTable table, List<Integer> columns, String advice) {
+    static DecimalMark of(DelimitedTable table, List<Integer> columns, String advice) {
         List<String> doubtful = new ArrayList<>();
         int line = 0;
         int whole = 0;

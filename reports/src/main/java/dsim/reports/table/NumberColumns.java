@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param value the column of the values; empty if all cells are values
  * @param count the column that says how often each occurs
  */
-public record NumberColumns(TextTable table, Optional<Integer> value, Optional<Integer> count) {
+public record NumberColumns(DelimitedTable table, Optional<Integer> value, Optional<Integer> count) {
 
     private static final String VALUES = "degrees?|deg|values?";
     private static final String COUNTS =
@@ -49,14 +49,15 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
                 : NumberList.unlabelled(plain).orElse(plain);
         TableOptions options = new TableOptions(areCounted || column.isPresent(), decimal);
         if (!areCounted && column.map("all"::equals).orElseGet(() -> NumberList.isList(text))) {
-            TextTable list = decimal.equals(Optional.of(DecimalMark.COMMA))
-                    ? TextTable.read(text.replace(';', ' '), KIND, options, Separator.BLANKS)
-                    : TextTable.read(text, KIND, new TableOptions(true, Optional.of(DecimalMark.POINT)), Separator.ANY);
+            DelimitedTable list = decimal.equals(Optional.of(DecimalMark.COMMA))
+                    ? DelimitedTable.read(text.replace(';', ' '), KIND, options, Separator.BLANKS)
+                    : DelimitedTable.read(
+                            text, KIND, new TableOptions(true, Optional.of(DecimalMark.POINT)), Separator.ANY);
             return new NumberColumns(list, Optional.empty(), Optional.empty());
         }
-        TextTable table = areCounted && NumberList.isPairs(text)
-                ? TextTable.read(pairs(text, options), KIND, options, Separator.ANY)
-                : TextTable.read(text, KIND, options);
+        DelimitedTable table = areCounted && NumberList.isPairs(text)
+                ? DelimitedTable.read(pairs(text, options), KIND, options, Separator.ANY)
+                : DelimitedTable.read(text, KIND, options);
         if (table.sample().isEmpty()) {
             return new NumberColumns(table, Optional.empty(), Optional.empty());
         }
@@ -87,7 +88,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
         return COUNT_FIRST.matcher(text).find() ? CommentedHeader.uncovered(text, KIND, options) : text;
     }
 
-    private static int values(TextTable table, List<Integer> numbers) {
+    private static int values(DelimitedTable table, List<Integer> numbers) {
         List<Integer> named = table.columnsNamed(VALUES);
         boolean mayBeCounted = numbers.size() > 1
                 && (!Collections.disjoint(numbers, table.columnsNamed(COUNTS))
@@ -114,7 +115,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
     }
 
     /** Whether a table looks like {@code value_counts()} of pandas: its index has gaps, and the numbers descend or are named counts. */
-    private static boolean mayCountTheIndex(TextTable table, int column) {
+    private static boolean mayCountTheIndex(DelimitedTable table, int column) {
         List<TableRow> rows = table.sample();
         if (!table.isIndex(0)
                 || rows.size() < 4
@@ -131,7 +132,7 @@ public record NumberColumns(TextTable table, Optional<Integer> value, Optional<I
         return Comparator.comparingDouble(row -> Double.parseDouble(row.cell(column)));
     }
 
-    private static NumberColumns counted(TextTable table, Optional<Integer> given, List<Integer> numbers) {
+    private static NumberColumns counted(DelimitedTable table, Optional<Integer> given, List<Integer> numbers) {
         if (given.isEmpty() && numbers.size() == 1 && table.isIndex(0) && TableRow.areIndexed(table.sample())) {
             return new NumberColumns(table, Optional.of(0), Optional.of(numbers.get(0))); // value_counts() of pandas
         }

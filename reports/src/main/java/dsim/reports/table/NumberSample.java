@@ -16,7 +16,7 @@ public final class NumberSample {
     private static final int REPORTED_MAX = 5;
 
     private final NumberColumns columns;
-    private final TextTable table;
+    private final DelimitedTable table;
     private final DecimalMark mark;
     private final boolean areWhole;
     private final ImmutableDoubleArray.Builder values = ImmutableDoubleArray.builder();

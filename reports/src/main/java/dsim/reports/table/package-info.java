@@ -1,5 +1,5 @@
 /**
- * Reads tables as spreadsheets, R and pandas write them and as people type them. {@link dsim.reports.table.TextTable} is the
+ * Reads tables as spreadsheets, R and pandas write them and as people type them. {@link dsim.reports.table.DelimitedTable} is the
  * entry point.
  *
  * <p>Internal: may change in any release.

@@ -1,4 +1,4 @@
-// How the algorithms want their nodes to look; see Appearance and Looks. The marks, such as keys, follow the nodes.
+// How the algorithms want their nodes to look; see Appearance and NodeStyles. The marks, such as keys, follow the nodes.
 
 const PLAIN = {label: ''};
 

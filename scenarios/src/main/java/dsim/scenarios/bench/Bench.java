@@ -111,7 +111,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
                 }
                 Sample sample = Sample.parse(run(
                         workload.isCommand() ? programs() : JVM,
-                        Contender.class,
+                        BenchmarkFork.class,
                         workload.name(),
                         engine.name(),
                         Integer.toString(size),
@@ -202,7 +202,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
     /** The class path of the new processes: one jar, or the directories of the build. */
     private static String classPath() {
         Stream<String> needed = Stream.of(
-                        Contender.class,
+                        BenchmarkFork.class,
                         Simulation.class,
                         QuoteBoard.class,
                         Graph.class,

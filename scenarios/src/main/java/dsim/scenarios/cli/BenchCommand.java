@@ -10,7 +10,7 @@ import dsim.scenarios.bench.Workload;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.UsageMistake;
+import dsim.scenarios.cli.option.UsageErrorHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class BenchCommand implements Callable<Integer> {
         ImmutableList<String> known = knownWords();
         ImmutableList<String> chosen = words.isEmpty() ? defaultWords() : ImmutableList.copyOf(words);
         chosen.stream().filter(word -> !known.contains(word)).findFirst().ifPresent(word -> {
-            throw new UsageException("unknown workload '" + word + "'" + UsageMistake.meant(word, known));
+            throw new UsageException("unknown workload '" + word + "'" + UsageErrorHandler.meant(word, known));
         });
         if (rounds < 1 || !(seconds > 0 && seconds <= 600) || sizes.stream().anyMatch(size -> size < 1)) {
             throw new UsageException("--rounds and --size must be at least 1, --seconds between 0 and 600");

@@ -11,8 +11,8 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.StatusLine;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.Jobs;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
@@ -128,8 +128,8 @@ final class ExploreCommand implements Callable<Integer> {
 
     private Search.Result search(Exploration exploration, Scenario scenario, Interruption interruption) {
         ImmutableList<Seed> all = seeds(scenario);
-        int most = Given.value("--bound", ValueTypes.count(0, BOUND_MAX), bound);
-        long limitNanos = Given.duration("--for", time).toNanos();
+        int most = OptionValues.value("--bound", ValueTypes.count(0, BOUND_MAX), bound);
+        long limitNanos = OptionValues.duration("--for", time).toNanos();
         long begun = console.clock().read();
         Search search = new Search(
                 exploration,
@@ -148,7 +148,7 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private ImmutableList<Seed> seeds(Scenario scenario) {
-        return seeds.map(text -> Given.seeds(text, SEEDS_MAX))
+        return seeds.map(text -> OptionValues.seeds(text, SEEDS_MAX))
                 .map(range -> LongStream.range(0, range.seeds())
                         .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                         .collect(ImmutableList.toImmutableList()))
@@ -161,12 +161,12 @@ final class ExploreCommand implements Callable<Integer> {
                 : Splitter.on(',')
                         .trimResults()
                         .splitToStream(text)
-                        .map(word -> Given.value("--faults", ValueTypes.oneOf(Deviation.Kind.class), word))
+                        .map(word -> OptionValues.value("--faults", ValueTypes.oneOf(Deviation.Kind.class), word))
                         .collect(ImmutableList.toImmutableList());
     }
 
     private static Range<Duration> window(String text, Scenario scenario) {
-        Range<Duration> range = Given.value("--window", ValueTypes.range(ValueTypes.DURATION), text);
+        Range<Duration> range = OptionValues.value("--window", ValueTypes.range(ValueTypes.DURATION), text);
         if (range.isOne()) {
             throw new UsageException("--window " + text + ": expected a start and a later end, such as 0s..2s");
         } else if (scenario.stop()

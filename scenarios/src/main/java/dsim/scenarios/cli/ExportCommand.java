@@ -11,7 +11,7 @@ import dsim.reports.graph.DiagramGraphs;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.Given;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.NamedRun;
@@ -20,10 +20,10 @@ import dsim.scenarios.cli.record.ScenarioExport;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.Animation;
 import dsim.scenarios.diagram.EventFilter;
-import dsim.scenarios.diagram.GraphMl;
-import dsim.scenarios.diagram.PacketCapture;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.diagram.TextExport;
+import dsim.scenarios.export.GraphMl;
+import dsim.scenarios.export.PacketCapture;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.schema.ValueTypes;
@@ -217,7 +217,7 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private static long nanos(String option, String time) {
-        return Given.value(option, ValueTypes.DURATION, time).toNanos();
+        return OptionValues.value(option, ValueTypes.DURATION, time).toNanos();
     }
 
     /** Executes the run, and requires that it has the nodes and types to select. */

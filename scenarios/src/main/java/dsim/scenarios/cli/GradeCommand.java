@@ -13,11 +13,11 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.ClassList;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.Jobs;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.JournalPlace;
+import dsim.scenarios.cli.roster.ClassList;
 import dsim.scenarios.grade.GradeReport;
 import dsim.scenarios.grade.Grading;
 import dsim.scenarios.grade.Mark;
@@ -117,11 +117,11 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        Sweep range = Given.seeds(seeds, SEEDS_MAX);
+        Sweep range = OptionValues.seeds(seeds, SEEDS_MAX);
         ImmutableList<Seed> all = LongStream.range(0, range.seeds())
                 .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                 .collect(ImmutableList.toImmutableList());
-        Grading.Plan plan = new Grading.Plan(all, search.varies(), Given.duration("--for", runLimit));
+        Grading.Plan plan = new Grading.Plan(all, search.varies(), OptionValues.duration("--for", runLimit));
         StudentFolders reader = new StudentFolders(
                 console,
                 file,

@@ -6,8 +6,8 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.ManyRunsOptions;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
@@ -79,7 +79,7 @@ final class HuntCommand implements Callable<Integer> {
         ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
-        Sweep range = Given.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
+        Sweep range = OptionValues.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
         ScenarioDraft draft = search.draft(reading);
         Hunt hunt = new Hunt(
                 draft.compile().orElseThrow(),
@@ -88,7 +88,7 @@ final class HuntCommand implements Callable<Integer> {
                 range.seeds(),
                 seeds.isEmpty() && time.isEmpty(),
                 search.varies() && reading.orThrow().hasPrograms());
-        Optional<Duration> atMost = time.map(text -> Given.duration("--for", text));
+        Optional<Duration> atMost = time.map(text -> OptionValues.duration("--for", text));
         try (Interruption interruption = new Interruption(console)) {
             Hunt.Result result;
             try (RunExecutor runs = options.executor().open(console, hunt.scenario(), interruption);

@@ -13,7 +13,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.option.UsageMistake;
+import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -84,7 +84,7 @@ final class ListCommand implements Callable<Integer> {
             printScenarios(beginningWith(what));
         } else if (sort == null && !what.equals(SCENARIOS)) {
             throw new UsageException("unknown list '" + what + "'"
-                    + UsageMistake.meant(
+                    + UsageErrorHandler.meant(
                             what,
                             ImmutableList.<String>builder()
                                     .add(SCENARIOS)

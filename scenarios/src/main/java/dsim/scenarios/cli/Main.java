@@ -11,9 +11,9 @@ import dsim.scenarios.cli.console.InternalErrors;
 import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScreenOptions;
-import dsim.scenarios.cli.option.UsageMistake;
+import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cluster.ClusterException;
-import dsim.scenarios.python.process.Interpreter;
+import dsim.scenarios.program.python.Interpreter;
 import dsim.scenarios.registry.AlgorithmLoadingException;
 import dsim.sim.socket.ProgramException;
 import java.nio.file.InvalidPathException;
@@ -166,7 +166,7 @@ public final class Main {
         line.setUsageHelpWidth(console.screen().width());
         line.registerConverter(LogFormat.class, new LogFormatConverter());
         line.registerConverter(Path.class, new PathConverter());
-        line.setParameterExceptionHandler(new UsageMistake(console));
+        line.setParameterExceptionHandler(new UsageErrorHandler(console));
         line.setExecutionExceptionHandler(new ExceptionHandler(console));
         return line;
     }

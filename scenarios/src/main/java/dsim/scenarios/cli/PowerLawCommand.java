@@ -12,8 +12,8 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.Jobs;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.SampleOptions;
 import dsim.scenarios.schema.ValueTypes;
@@ -94,7 +94,7 @@ final class PowerLawCommand implements Callable<Integer> {
         samples.filter(count -> count < 0 || count > SAMPLES_MAX).ifPresent(count -> {
             throw new UsageException("--bootstrap " + count + ": 0 to " + SAMPLES_MAX + " samples");
         });
-        Seed chance = Given.value("--seed", ValueTypes.SEED, seed);
+        Seed chance = OptionValues.value("--seed", ValueTypes.SEED, seed);
         if (discrete && continuous) {
             throw new UsageException("--discrete cannot be combined with --continuous");
         }

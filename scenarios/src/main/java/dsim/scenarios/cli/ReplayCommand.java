@@ -12,10 +12,9 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ArgumentHints;
 import dsim.scenarios.cli.option.InputFile;
-import dsim.scenarios.cli.option.Remedies;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.option.StudentList;
 import dsim.scenarios.cli.record.JournalReport;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordedRun;
@@ -23,6 +22,7 @@ import dsim.scenarios.cli.record.RecordingReplay;
 import dsim.scenarios.cli.record.ReplayReport;
 import dsim.scenarios.cli.record.Submissions;
 import dsim.scenarios.cli.record.Verification;
+import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.Replay;
@@ -104,7 +104,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         Path given = all.get(0);
         Path file = RecordedRun.file(console, given);
-        Remedies.refuseScenario(console, given.toString(), file);
+        ArgumentHints.refuseScenario(console, given.toString(), file);
         if (!given.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file))) {
             return replay(given, given);
         }
@@ -141,7 +141,7 @@ final class ReplayCommand implements Callable<Integer> {
                     ? new RecordingReplay(console, files).replay(file)
                     : replay(RecordedRun.read(console, record, consent));
         } catch (BrokenRecordException e) {
-            Remedies.refuseOtherKinds(console, given.toString(), file);
+            ArgumentHints.refuseOtherKinds(console, given.toString(), file);
             throw new UsageException("'" + given + "' cannot be replayed: " + e.getMessage());
         }
     }

@@ -14,13 +14,13 @@ import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.LiveReport;
-import dsim.scenarios.cli.option.RecordPlace;
-import dsim.scenarios.cli.option.RecordPlace.Kept;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.RecordPlace;
+import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -121,7 +121,7 @@ final class RunCommand implements Callable<Integer> {
         }
         Overrides overrides = new Overrides(ImmutableList.copyOf(set), seed, console.environment());
         ParseResult reading = new ScenarioSource(console).valid(nameOrFile, overrides);
-        Optional<Duration> end = until.map(text -> Given.duration("--until", text));
+        Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
         Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);
@@ -209,7 +209,7 @@ final class RunCommand implements Callable<Integer> {
     private RunReport report(RunResult result, RunTimeline timeline, List<String> warnings) {
         return new RunReport(result)
                 .warnings(warnings)
-                .overrides(Given.overrides(console, set, seed, until))
+                .overrides(OptionValues.overrides(console, set, seed, until))
                 .charts(timeline);
     }
 
@@ -236,7 +236,7 @@ final class RunCommand implements Callable<Integer> {
     private ImmutableList<String> again() {
         ImmutableList.Builder<String> again = ImmutableList.builder();
         again.add("run", nameOrFile);
-        Given.seed(console, set, seed).ifPresent(given -> again.add("--seed", given));
+        OptionValues.seed(console, set, seed).ifPresent(given -> again.add("--seed", given));
         set.forEach(given -> again.add("--set", given));
         until.ifPresent(given -> again.add("--until", given));
         return again.build();

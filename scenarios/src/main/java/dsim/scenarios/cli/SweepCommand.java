@@ -14,12 +14,12 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.ManyRunsOptions;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.option.StudentList;
-import dsim.scenarios.cli.option.UsageMistake;
+import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
+import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.model.RunMetrics;
@@ -141,7 +141,7 @@ final class SweepCommand implements Callable<Integer> {
                     + ManyRunsOptions.RUNS_MAX + " runs");
         }
         ImmutableList.Builder<SweepPoint> points = ImmutableList.builder();
-        Optional<Duration> end = until.map(text -> Given.duration("--until", text));
+        Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
         for (ImmutableMap<String, String> values : grid) {
             ParseResult reading = source.valid(options.nameOrFile(), overrides(values));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
@@ -225,7 +225,7 @@ final class SweepCommand implements Callable<Integer> {
         if (seeds.isEmpty() && own.isPresent()) {
             return own.get();
         }
-        return Given.seeds(seeds.orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
+        return OptionValues.seeds(seeds.orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
     }
 
     private Optional<SweepPlan.Target> target(Scenario scenario, long seedCount) {
@@ -253,7 +253,7 @@ final class SweepCommand implements Callable<Integer> {
                 .map(MetricDefinition::name)
                 .collect(ImmutableSet.toImmutableSet());
         if (known.stream().noneMatch(name -> metric.equals(name) || metric.startsWith(name + "."))) {
-            throw new UsageException("unknown metric '" + metric + "'" + UsageMistake.meant(metric, known));
+            throw new UsageException("unknown metric '" + metric + "'" + UsageErrorHandler.meant(metric, known));
         }
     }
 
@@ -292,7 +292,7 @@ final class SweepCommand implements Callable<Integer> {
             } catch (UncheckedIOException e) {
                 throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
-            print(new SweepReport(result, Given.overrides(options.set(), until), this::again), result, path);
+            print(new SweepReport(result, OptionValues.overrides(options.set(), until), this::again), result, path);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(result.outcome());
         }
     }

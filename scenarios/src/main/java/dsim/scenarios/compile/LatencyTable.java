@@ -4,12 +4,12 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import dsim.reports.table.Cells;
 import dsim.reports.table.DecimalMark;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.Separator;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import dsim.reports.table.TimeUnits;
 import dsim.scenarios.schema.ListType;
 import dsim.scenarios.schema.ValueTypes;
@@ -47,7 +47,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
      * @throws TableException if a cell is not a duration, or several columns may be meant
      */
     static LatencyTable parse(String text, Optional<String> given) {
-        TextTable table = TextTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
+        DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(given.isPresent(), Optional.empty()));
         int column = given.map(table::column).orElseGet(() -> column(table));
         boolean isScenarioSyntax = table.separator() == Separator.NONE
                 && table.sample().stream()
@@ -79,7 +79,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                                 + (areRoundTrips ? "; round trips, " + HALVED : "")));
     }
 
-    private static int column(TextTable table) {
+    private static int column(DelimitedTable table) {
         List<Integer> times = new ArrayList<>(table.columnsOf(LatencyTable::hasUnit));
         List<Integer> numbers = table.columnsOf(Cells::isNumber);
         List<Integer> named = table.columnsNamed(NAMES);
@@ -102,7 +102,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                         "choose with 'column: NAME' or 'column: N'");
     }
 
-    private static boolean ascends(TextTable table, int column) {
+    private static boolean ascends(DelimitedTable table, int column) {
         return Comparators.isInOrder(
                 table.sample().stream()
                         .flatMap(row ->

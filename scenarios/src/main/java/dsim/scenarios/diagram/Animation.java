@@ -58,7 +58,7 @@ public final class Animation {
     }
 
     private String image() {
-        AnimatedLooks looks = new AnimatedLooks(scene, svg, this::toImage, radius);
+        AnimatedStyles looks = new AnimatedStyles(scene, svg, this::toImage, radius);
         if (scene.layout.hasRing()) {
             Point2D centre = toImage(scene.layout.middle());
             double ring = centre.getY() - toImage(Point2D.of(0, 0)).getY();

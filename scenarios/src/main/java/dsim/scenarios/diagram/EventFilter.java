@@ -16,11 +16,11 @@ public record EventFilter(Range<Long> time, ImmutableSet<String> nodes, Immutabl
     /** Selects all events. */
     public static final EventFilter ALL = new EventFilter(Range.all(), ImmutableSet.of(), ImmutableSet.of());
 
-    boolean selects(long atNanos, String node) {
+    public boolean selects(long atNanos, String node) {
         return time.contains(atNanos) && (nodes.isEmpty() || nodes.contains(node));
     }
 
-    boolean selects(Object subject) {
+    public boolean selects(Object subject) {
         return types.isEmpty() || types.stream().anyMatch(MessageTypes.nameOf(subject)::equalsIgnoreCase);
     }
 }

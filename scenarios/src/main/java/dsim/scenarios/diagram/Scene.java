@@ -34,7 +34,7 @@ final class Scene {
     final ImmutableList<String> nodes;
     final StageLayout layout;
     final List<Cut> cuts;
-    final Looks looks;
+    final NodeStyles looks;
     final Captions captions;
 
     /** The types of messages that are sent steadily, by their position in the recorder's names. */
@@ -48,9 +48,9 @@ final class Scene {
         this.recorded = recorded;
         this.names = names;
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
-        this.layout = new StageLayout(nodes, systems(result), Looks.turns(recorded.appearances, names), result);
+        this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
         this.cuts = Cut.of(result);
-        this.looks = new Looks(recorded.appearances, names, nodes.size(), layout);
+        this.looks = new NodeStyles(recorded.appearances, names, nodes.size(), layout);
         this.captions = new Captions(recorded, result, cuts);
         this.heartbeats = heartbeats();
         this.pace = new Pace(flights(), captions.listed().keySet(), result.virtualNanos());

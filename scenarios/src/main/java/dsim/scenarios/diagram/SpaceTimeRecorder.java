@@ -9,6 +9,7 @@ import dsim.codec.Schema;
 import dsim.document.SpaceTime;
 import dsim.random.Mix;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.narration.Narrator;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.trace.MessageIdentity;

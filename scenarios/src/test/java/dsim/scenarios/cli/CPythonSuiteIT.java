@@ -10,7 +10,7 @@ import com.google.common.io.Resources;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.program.ProgramObservation;
-import dsim.scenarios.python.process.Interpreter;
+import dsim.scenarios.program.python.Interpreter;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -147,6 +147,6 @@ class CPythonSuiteIT {
 
     private static String resource(String name) throws IOException {
         return Resources.toString(
-                Resources.getResource("dsim/scenarios/python/cpython/" + name), StandardCharsets.UTF_8);
+                Resources.getResource("dsim/scenarios/program/python/cpython/" + name), StandardCharsets.UTF_8);
     }
 }

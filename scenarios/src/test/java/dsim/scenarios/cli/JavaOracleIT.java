@@ -71,7 +71,7 @@ class JavaOracleIT {
         for (String file : List.of(program + ".java", "Probe.java")) {
             Files.write(
                     lab.resolve(file),
-                    Resources.toByteArray(Resources.getResource("dsim/scenarios/jvm/oracle/" + file)));
+                    Resources.toByteArray(Resources.getResource("dsim/scenarios/program/jvm/oracle/" + file)));
         }
         Files.writeString(lab.resolve("given.txt"), "given\n");
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 1h}\nnodes: {a: {java: lab/" + program + ".java}}");

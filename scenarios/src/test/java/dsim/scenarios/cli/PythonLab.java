@@ -1,7 +1,7 @@
 package dsim.scenarios.cli;
 
 import com.google.common.base.Splitter;
-import dsim.scenarios.python.process.Interpreter;
+import dsim.scenarios.program.python.Interpreter;
 import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -51,7 +51,7 @@ class PythonOracleIT {
     void printsWhatTheProgramPrintsWithoutIt(String program, @TempDir Path directory) throws Exception {
         PythonLab.assumePython();
         String source = Resources.toString(
-                Resources.getResource("dsim/scenarios/python/oracle/" + program), StandardCharsets.UTF_8);
+                Resources.getResource("dsim/scenarios/program/python/oracle/" + program), StandardCharsets.UTF_8);
         Files.writeString(directory.resolve(program), source);
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 30s}\nnodes: {p: {python: " + program + "}}");
         Scenario scenario = new ScenarioReader(AlgorithmRegistry.ofClassPath())

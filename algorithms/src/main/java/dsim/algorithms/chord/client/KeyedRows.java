@@ -8,13 +8,13 @@ import dsim.document.Numbers;
 import dsim.reports.table.Cells;
 import dsim.reports.table.CleanTable;
 import dsim.reports.table.Comments;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.Separator;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
 import dsim.reports.table.TableRows;
-import dsim.reports.table.TextTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -33,7 +33,7 @@ final class KeyedRows {
     private KeyedRows() {}
 
     static CleanTable clean(String text) {
-        Separator separator = TextTable.read(text, KIND, new TableOptions(true, Optional.empty()))
+        Separator separator = DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()))
                 .separator();
         String lines = separator == Separator.BLANKS ? text.replaceAll("\r\n?", "\n") : text;
         List<TableRow> all =

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The texts of published programs, a table for each family of programs. Every node reads all dialects and answers in that of the
- * request; {@link TextTable} describes the tables.
+ * request; {@link MessageTemplates} describes the tables.
  */
 public enum Dialect {
 
@@ -103,18 +103,18 @@ public enum Dialect {
     private final ImmutableSet<Habit> habits;
 
     @SuppressWarnings("ImmutableEnumChecker") // it does not change after its construction
-    private final TextTable texts;
+    private final MessageTemplates texts;
 
     Dialect(ImmutableSet<Habit> habits, Optional<Dialect> base, String table) {
         this.habits = habits;
-        this.texts = new TextTable(base.map(other -> other.texts), table);
+        this.texts = new MessageTemplates(base.map(other -> other.texts), table);
     }
 
     boolean has(Habit habit) {
         return habits.contains(habit);
     }
 
-    TextTable texts() {
+    MessageTemplates texts() {
         return texts;
     }
 }

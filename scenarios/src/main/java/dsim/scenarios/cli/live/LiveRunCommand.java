@@ -2,8 +2,8 @@ package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.option.Given;
 import dsim.scenarios.cli.option.LiveOptions;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
@@ -66,7 +66,7 @@ public final class LiveRunCommand implements Callable<Integer> {
                     source.readLive(nameOrFile, new Overrides(values, options.givenSeed(), console.environment()))));
         }
         return new LiveSession(console, options, files)
-                .overrides(Given.overrides(console, set, options.givenSeed(), Optional.empty()))
+                .overrides(OptionValues.overrides(console, set, options.givenSeed(), Optional.empty()))
                 .note(ignored(scenario))
                 .unchecked(unchecked)
                 .run(plan, atMost);

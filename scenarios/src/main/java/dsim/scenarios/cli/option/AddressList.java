@@ -6,12 +6,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import dsim.reports.table.Cells;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.Separator;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
-import dsim.reports.table.TextTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,11 +48,11 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
                         .anyMatch(DOTTED_HOST.asMatchPredicate())
                 ? new TableKind(row -> KIND.isData().test(row) && !isTitle(row), KIND.names(), KIND.advice())
                 : KIND;
-        TextTable table = TextTable.read(joined, kind, options);
+        DelimitedTable table = DelimitedTable.read(joined, kind, options);
         List<Integer> named =
                 ImmutableList.copyOf(Iterables.concat(table.columnsNamed(HOST), table.columnsNamed(PORT)));
         if (named.size() != 2 || table.columnsNamed(PORT).size() != 1) {
-            table = TextTable.read(joined, kind, options, Separator.ANY);
+            table = DelimitedTable.read(joined, kind, options, Separator.ANY);
             named = List.of();
         }
         Map<String, Integer> lines = new LinkedHashMap<>();

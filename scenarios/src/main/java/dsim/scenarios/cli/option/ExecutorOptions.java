@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.option;
 
+import dsim.scenarios.cli.cluster.SparkConnection;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.UsageException;

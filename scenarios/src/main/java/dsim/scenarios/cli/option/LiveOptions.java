@@ -44,7 +44,7 @@ public final class LiveOptions {
      * @throws UsageException if it is not a duration
      */
     public Optional<Duration> atMost() {
-        return atMost.map(text -> Given.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
+        return atMost.map(text -> OptionValues.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
     }
 
     /**
@@ -53,7 +53,7 @@ public final class LiveOptions {
      * @throws UsageException if the file exists, or cannot be written
      */
     public Optional<Recorder> recorder(Console console) {
-        long limit = Given.value("--record-limit", ValueTypes.atLeast(ValueTypes.SIZE, "1KiB"), recordLimit);
+        long limit = OptionValues.value("--record-limit", ValueTypes.atLeast(ValueTypes.SIZE, "1KiB"), recordLimit);
         return record.map(file -> {
             try {
                 return Recorder.in(

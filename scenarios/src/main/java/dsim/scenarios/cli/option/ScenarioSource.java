@@ -69,7 +69,7 @@ public final class ScenarioSource {
                     .map(set -> set.split("=", 2))
                     .filter(set -> set.length == 2 && !set[0].contains("."))
                     .flatMap(set ->
-                            Remedies.setting(
+                            ArgumentHints.setting(
                                     console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1]))
                                     .stream())
                     .findFirst()
@@ -103,7 +103,7 @@ public final class ScenarioSource {
             ResourceLoader pipe = ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes));
             return InputFile.parsed(nameOrFile, () -> reader.read(STDIN, pipe, overrides));
         } else if (Files.isDirectory(file)) {
-            throw Remedies.ofDirectory(console, nameOrFile, file, scenariosIn(file));
+            throw ArgumentHints.ofDirectory(console, nameOrFile, file, scenariosIn(file));
         } else if (!Files.isRegularFile(file)) {
             throw new UsageException(missing(nameOrFile, file));
         } else if (isRecording(file)) {
@@ -113,7 +113,7 @@ public final class ScenarioSource {
                             .with("export", nameOrFile, "--format", "scenario", "--out", "model.yaml")
                             .toString()));
         }
-        Remedies.refuseOtherKinds(console, nameOrFile, file);
+        ArgumentHints.refuseOtherKinds(console, nameOrFile, file);
         return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
     }
 

@@ -1,0 +1,164 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RecordFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Recognizes the wrong kind of thing on a command line, and finds a command that works. */
+public final class ArgumentHints {
+
+    private static final int BEGINNING = 200;
+    private static final int SCENARIOS_MAX = 5;
+
+    private ArgumentHints() {}
+
+    /**
+     * Refuses a program or a report that is given as a scenario or a record.
+     *
+     * @throws UsageException if the file is one
+     */
+    public static void refuseOtherKinds(Console console, String name, Path file) {
+        if (name.endsWith(".py")) {
+            throw refusal(
+                    console,
+                    "'" + name
+                            + "' is a Python program. It needs a scenario, a YAML file with a line such as nodes: {p:"
+                            + " {python: "
+                            + file.getFileName() + ", count: 3}}. This creates an example:",
+                    "new",
+                    "python",
+                    "lab");
+        } else if (name.endsWith(".java") || name.endsWith(".class")) {
+            throw refusal(
+                    console,
+                    "'" + name
+                            + "' is Java code. It needs a scenario, a YAML file with a line such as nodes: {p: {java: "
+                            + String.valueOf(file.getFileName()).replace(".class", "")
+                            + ", count: 3}}. This creates an example:",
+                    "new",
+                    "java",
+                    "lab");
+        } else if (name.endsWith(".jar")) {
+            throw refusal(console, "'" + name + "' is a jar. This lists its scenarios:", "--algorithms", name, "list");
+        } else if (beginning(file).matches("(?s)\\s*(\\{\\s*\"title\"\\s*:|<!DOCTYPE html).*")) {
+            throw refusal(
+                    console,
+                    "'" + name
+                            + "' is a report, not a scenario or a record. The command that repeats its run is in it,"
+                            + " under \"next\" or \"Reproduce\". This lists the shipped scenarios:",
+                    "list");
+        }
+    }
+
+    /**
+     * The refusal of a directory that is given as a scenario.
+     *
+     * @param scenarios the names of the scenario files in it
+     */
+    static UsageException ofDirectory(Console console, String name, Path directory, List<String> scenarios) {
+        String sentence = "'" + name + "' is a directory: expected a scenario file";
+        if (Files.exists(directory.resolve(RecordFolder.RUN))) {
+            return refusal(console, sentence + ". This replays the record in it:", "replay", name);
+        } else if (scenarios.isEmpty()) {
+            return new UsageException(sentence);
+        }
+        return new UsageException(
+                sentence + ". These commands run the ones in it:",
+                scenarios.stream()
+                        .limit(SCENARIOS_MAX)
+                        .map(file -> console.call()
+                                .with("run", Path.of(name, file).toString())
+                                .toString())
+                        .collect(ImmutableList.toImmutableList()));
+    }
+
+    /**
+     * Refuses a scenario that is given as a record.
+     *
+     * @throws UsageException if the name is that of a scenario
+     */
+    public static void refuseScenario(Console console, String name, Path file) {
+        if (ScenarioSource.isYaml(file.toString())
+                || !Files.exists(file) && console.algorithms().scenarios().has(name)) {
+            throw refusal(
+                    console,
+                    "'" + name + "' is a scenario, not a record. This runs it and leaves a record:",
+                    "run",
+                    name);
+        }
+    }
+
+    private static UsageException refusal(Console console, String sentence, String... arguments) {
+        return new UsageException(
+                sentence, ImmutableList.of(console.call().with(arguments).toString()));
+    }
+
+    private static String beginning(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(BEGINNING), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return ""; // the reader of scenarios reports it
+        }
+    }
+
+    /**
+     * The command line with a value set at its whole path, such as {@code --set network.loss=5%} for {@code loss}.
+     *
+     * @param wrong the arguments that the new ones replace
+     */
+    static Optional<String> setting(Console console, String scenario, String name, String value, List<String> wrong) {
+        ScenarioSource source = new ScenarioSource(console);
+        List<String> arguments = new ArrayList<>(console.inputs().arguments());
+        int at = Collections.indexOfSubList(arguments, wrong);
+        try {
+            return source.read(scenario, Overrides.none()).scenario().stream()
+                    .flatMap(valid -> paths(valid, name))
+                    .map(path -> path + "=" + value)
+                    .filter(set -> at >= 0
+                            && source.read(
+                                            scenario,
+                                            new Overrides(
+                                                    ImmutableList.of(set), Optional.empty(), console.environment()))
+                                    .scenario()
+                                    .isPresent())
+                    .findFirst()
+                    .map(set -> {
+                        arguments.subList(at, at + wrong.size()).clear();
+                        arguments.addAll(at, List.of("--set", set));
+                        return console.call()
+                                .with(ImmutableList.copyOf(arguments))
+                                .toString();
+                    });
+        } catch (UsageException e) {
+            return Optional.empty(); // there is no such scenario
+        }
+    }
+
+    /** Where a name may belong; in larger groups first. */
+    private static Stream<String> paths(Scenario scenario, String name) {
+        List<Group> groups =
+                Lists.reverse(ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups()));
+        String key = name.matches("n|nodes|peers|size") ? "count" : name;
+        return Stream.concat(
+                Stream.of("network." + key, "stop." + key, "chaos." + key),
+                groups.stream()
+                        .flatMap(group -> Stream.of(
+                                "nodes." + group.name() + "." + key, "nodes." + group.name() + ".params." + key)));
+    }
+}

@@ -1,0 +1,129 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.Command;
+import dsim.scenarios.cli.console.Console;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/** Finds the command that was probably meant by a command line with words that fit nowhere. */
+final class CommandSuggester {
+
+    private final Console console;
+    private final CommandLine command;
+    private final List<String> unmatched;
+    private final List<String> arguments;
+
+    /** The first word that fits nowhere, and its index among the arguments. */
+    private final String word;
+
+    private final int at;
+
+    /** The command is the last one that the arguments have named. */
+    CommandSuggester(Console console, CommandLine command, List<String> unmatched) {
+        this.console = console;
+        this.command = command;
+        this.unmatched = unmatched;
+        this.arguments = console.inputs().arguments();
+        this.word = unmatched.get(0);
+        this.at = arguments.lastIndexOf(word);
+    }
+
+    Optional<String> find() {
+        if (at < 0) {
+            return Optional.empty();
+        }
+        return switch (command.getCommandSpec().qualifiedName()) {
+            case "dsim", "dsim live" -> isScenario() ? replacing(at, at, "run") : Optional.empty();
+            case "dsim measure" -> valuesToFit().or(this::study);
+            case "dsim measure alpha" -> valuesToFit().or(this::redirection);
+            default -> manySeeds().or(this::redirection).or(this::joinedAddress).or(this::setting);
+        };
+    }
+
+    /** The command line with other words in place of some arguments. */
+    private Optional<String> replacing(int from, int to, String... words) {
+        List<String> changed = new ArrayList<>(arguments);
+        changed.subList(from, to).clear();
+        changed.addAll(from, List.of(words));
+        return Optional.of(console.call().with(ImmutableList.copyOf(changed)).toString());
+    }
+
+    private String previous() {
+        return at == 0 ? "" : arguments.get(at - 1);
+    }
+
+    private boolean isFile() {
+        try {
+            return Files.isRegularFile(console.directory().resolve(word));
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    private boolean isScenario() {
+        return console.algorithms().scenarios().has(word) || ScenarioSource.isYaml(word);
+    }
+
+    /** For {@code measure degrees.csv}. */
+    private Optional<String> valuesToFit() {
+        return isFile() && !previous().startsWith("-")
+                ? Optional.of(console.call().with("measure", "powerlaw", word).toString())
+                : Optional.empty();
+    }
+
+    /** For {@code measure gossip}: the study whose description has the word. */
+    private Optional<String> study() {
+        return command.getSubcommands().entrySet().stream()
+                .filter(study -> String.join(
+                                " ",
+                                study.getValue().getCommandSpec().usageMessage().description())
+                        .toLowerCase(Locale.ROOT)
+                        .contains(word))
+                .findFirst()
+                .map(study -> console.call().with("measure", study.getKey()).toString());
+    }
+
+    /** For {@code run --seeds 1..10}. */
+    private Optional<String> manySeeds() {
+        return arguments.get(0).equals("run") && word.matches("--seeds(=.*)?")
+                ? replacing(0, 1, "sweep")
+                : Optional.empty();
+    }
+
+    /** For {@code --json report.json}. */
+    private Optional<String> redirection() {
+        return previous().equals("--json") && word.endsWith(".json")
+                ? replacing(at, at + 1).map(line -> line + " > " + new Command(ImmutableList.of(word)))
+                : Optional.empty();
+    }
+
+    /** For {@code live bully localhost 23600}, as the programs of a course are called. */
+    private Optional<String> joinedAddress() {
+        return at == 3
+                        && arguments.get(0).equals("live")
+                        && word.matches("[0-9]{1,5}")
+                        && previous().matches("\\w[\\w.-]*")
+                ? replacing(at - 1, at + 1, previous() + ":" + word)
+                : Optional.empty();
+    }
+
+    /** For an option that is a value of the scenario, such as {@code --nodes 10}. */
+    private Optional<String> setting() {
+        if (!word.startsWith("--")
+                || arguments.size() < 2
+                || command.getCommandSpec().findOption("--set") == null) {
+            return Optional.empty();
+        }
+        List<String> wrong = unmatched.subList(0, word.contains("=") ? 1 : Math.min(2, unmatched.size()));
+        String[] setting = String.join("=", wrong).substring(2).split("=", 2);
+        return setting.length < 2
+                ? Optional.empty()
+                : ArgumentHints.setting(console, arguments.get(1), setting[0], setting[1], wrong);
+    }
+}

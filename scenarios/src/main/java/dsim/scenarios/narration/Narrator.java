@@ -1,0 +1,84 @@
+package dsim.scenarios.narration;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.FaultText;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Describes the events of one run in sentences: those of the algorithms, and the faults. It has to see every event. */
+public final class Narrator {
+
+    private record Voice(Algorithm<?, ?, ?> algorithm, Function<TraceEvent, Optional<String>> sentence) {}
+
+    private final Map<Address, Voice> voices = new HashMap<>();
+    private final Set<Address> crashed = new HashSet<>();
+
+    /** The faults by the text that their events have. */
+    private final Map<String, FaultSchedule.Entry> faults = new HashMap<>();
+
+    private final FaultText words;
+
+    public Narrator(Scenario scenario) {
+        this.words = new FaultText(scenario);
+        scenario.withDrawnFaults().faults().entries().forEach(fault -> faults.put(fault.text(), fault));
+        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
+            Voice voice = new Voice(algorithm, algorithm.narrator());
+            scenario.groupsThatRun(algorithm).stream()
+                    .flatMap(group -> group.addresses().stream())
+                    .forEach(node -> voices.put(node, voice));
+        }
+    }
+
+    /** The sentence about the next event, without a full stop; empty if there is nothing to say. */
+    public Optional<String> sentence(TraceEvent event) {
+        return switch (event.kind()) {
+            case FAULT -> ofNetwork(event);
+            case FAULT_END -> ofNetwork(event).map(fault -> "this fault ends: " + fault);
+            default ->
+                Optional.ofNullable(voices.get(event.node())).flatMap(voice -> {
+                    Optional<String> usual = ofHost(event);
+                    return voice.sentence().apply(event).or(() -> usual);
+                });
+        };
+    }
+
+    /** Lines below the sentence about an event. */
+    public ImmutableList<String> details(TraceEvent event) {
+        Voice voice = voices.get(event.node());
+        return voice == null ? ImmutableList.of() : voice.algorithm().details(event);
+    }
+
+    private Optional<String> ofHost(TraceEvent event) {
+        String node = event.node().host();
+        return switch (event.kind()) {
+            case CRASH -> {
+                crashed.add(event.node());
+                yield Optional.of(node + " crashes");
+            }
+            case START -> crashed.remove(event.node()) ? Optional.of(node + " restarts") : Optional.empty();
+            case PAUSE -> Optional.of(node + " pauses");
+            case RESUME -> Optional.of(node + " resumes");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Faults of nodes are described by the events of the nodes. A duration is left out, since the end is an event too. */
+    private Optional<String> ofNetwork(TraceEvent event) {
+        return Optional.ofNullable(faults.get(event.subject().toString()))
+                .filter(entry -> !(entry.fault() instanceof Fault.Crash
+                        || entry.fault() instanceof Fault.Restart
+                        || entry.fault() instanceof Fault.Pause))
+                .map(entry -> words.of(
+                        new FaultSchedule.Entry(entry.at(), Optional.empty(), entry.fault(), true, entry.text())));
+    }
+}

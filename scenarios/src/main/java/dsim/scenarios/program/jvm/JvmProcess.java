@@ -1,0 +1,179 @@
+package dsim.scenarios.program.jvm;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.program.process.NodeProcess;
+import dsim.sim.socket.ProgramException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The JVM of one node, at the other end of two pipes. What the JVM itself prints goes to a log. */
+final class JvmProcess implements NodeProcess {
+
+    /** Gives the pipes the descriptors 3 and 4, limits a file to 1 GiB, and leaves Ctrl-C to dsim. */
+    private static final String WRAPPER =
+            "trap '' INT; ulimit -f 2097152 2>/dev/null; exec \"$@\" 3<&0 4>&1 </dev/null >&2";
+
+    /** Other variables would be inputs that no record holds. */
+    private static final ImmutableSet<String> INHERITED = ImmutableSet.of("PATH", "HOME", "USER");
+
+    private static final Duration DUMP_LIMIT = Duration.ofSeconds(10);
+    private static final Pattern FRAME = Pattern.compile("\\tat ([^$(]+)[^(]*\\.[^.(]+\\(([^:)/]+:[0-9]+)\\)");
+    private static final Pattern INITIALIZER =
+            Pattern.compile("waiting on the Class initialization monitor for (\\S+)");
+
+    /** A pipe has no timeout, so this ends a process that is late. */
+    private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
+            new ThreadFactoryBuilder().setDaemon(true).build());
+
+    private final String node;
+    private final RewrittenProgram program;
+    private final Path log;
+    private final Process process;
+    private final Future<?> timer;
+    private volatile OptionalLong deadline = OptionalLong.empty();
+    private volatile boolean isLate;
+
+    JvmProcess(
+            String node,
+            RewrittenProgram program,
+            List<String> command,
+            Map<String, String> variables,
+            Path cwd,
+            Path log)
+            throws IOException {
+        this.node = node;
+        this.program = program;
+        this.log = log;
+        ProcessBuilder builder = new ProcessBuilder(ImmutableList.<String>builder()
+                        .add("/bin/sh", "-c", WRAPPER, "sh")
+                        .addAll(command)
+                        .build())
+                .directory(cwd.toFile())
+                .redirectError(log.toFile());
+        builder.environment().keySet().retainAll(INHERITED);
+        builder.environment().put("LC_ALL", "C.UTF-8");
+        builder.environment().putAll(variables);
+        this.process = builder.start();
+        this.timer = TIMER.scheduleWithFixedDelay(this::enforceDeadline, 1, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void write(ByteBuffer bytes, Duration limit) throws IOException {
+        deadline = OptionalLong.of(System.nanoTime() + limit.toNanos());
+        try {
+            process.getOutputStream().write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+            process.getOutputStream().flush();
+            bytes.position(bytes.limit());
+        } catch (IOException e) {
+            throw isLate ? new SocketTimeoutException() : e;
+        } finally {
+            deadline = OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public void read(ByteBuffer into, Duration limit) throws IOException {
+        deadline = OptionalLong.of(System.nanoTime() + limit.toNanos());
+        try {
+            int count =
+                    process.getInputStream().read(into.array(), into.arrayOffset() + into.position(), into.remaining());
+            if (count < 0 || isLate) {
+                throw new EOFException("the JVM has ended");
+            }
+            into.position(into.position() + count);
+        } catch (IOException e) {
+            throw isLate ? new SocketTimeoutException() : e;
+        } finally {
+            deadline = OptionalLong.empty();
+        }
+    }
+
+    private void enforceDeadline() {
+        if (deadline.stream().anyMatch(nanos -> System.nanoTime() - nanos > 0)) {
+            isLate = true;
+            dumpAndKill();
+        }
+    }
+
+    /** On the signal QUIT, a JVM prints the stacks of its threads. */
+    private synchronized void dumpAndKill() {
+        long end = System.nanoTime() + DUMP_LIMIT.toNanos();
+        try {
+            if (process.isAlive()) {
+                new ProcessBuilder("/bin/sh", "-c", "kill -QUIT " + process.pid())
+                        .start()
+                        .onExit()
+                        .join();
+            }
+            while (process.isAlive() && !log().contains("JNI global ref") && System.nanoTime() - end < 0) {
+                Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(20));
+            }
+        } catch (IOException e) {
+            // the report then has no line
+        }
+        kill(true);
+    }
+
+    String log() {
+        try {
+            return Files.readString(log, ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** A thread that needs a class really blocks while another one initializes it. That is no fault of the program. */
+    @Override
+    public Optional<String> terminate() {
+        dumpAndKill();
+        List<String> running = Splitter.on("\n\n")
+                .splitToStream(log())
+                .filter(thread -> !thread.contains("Scheduler.awaitBaton"))
+                .toList();
+        Optional<String> place = running.stream()
+                .flatMap(thread -> FRAME.matcher(thread).results())
+                .filter(frame -> program.ownClasses().contains(frame.group(1)))
+                .map(frame -> frame.group(2))
+                .findFirst();
+        Matcher initializer = INITIALIZER.matcher(String.join("\n", running));
+        if (initializer.find()) {
+            throw new ProgramException(
+                    node + ": " + place.map(line -> line + ": ").orElse("") + "using the class " + initializer.group(1)
+                            + " while its static initializer waits in another thread is not supported in the simulator");
+        }
+        return place;
+    }
+
+    @Override
+    public String description() {
+        return "the JVM of " + node + " (" + program.main() + ")";
+    }
+
+    /** It always waits, so that no process writes to a directory that is being removed. */
+    @Override
+    public void kill(boolean awaitsEnd) {
+        timer.cancel(false);
+        process.destroyForcibly().onExit().join();
+    }
+}

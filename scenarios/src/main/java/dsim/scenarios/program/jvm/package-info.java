@@ -1,0 +1,10 @@
+/**
+ * Runs Java programs: it finds and compiles their sources, keeps the rewritten classes in a cache, and starts a JVM for each node.
+ * Not part of the simulator for browsers.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.scenarios.program.jvm;
+
+import org.jspecify.annotations.NullMarked;

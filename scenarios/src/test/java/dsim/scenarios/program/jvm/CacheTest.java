@@ -1,0 +1,71 @@
+package dsim.scenarios.program.jvm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CacheTest {
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void buildsOnceForAllWhoAskAtOnce() throws IOException {
+        Cache cache = new Cache(root);
+        AtomicInteger builds = new AtomicInteger();
+
+        Set<String> seen = IntStream.range(0, 8)
+                .parallel()
+                .mapToObj(any -> {
+                    try {
+                        Path entry = cache.get(
+                                "entry",
+                                draft -> Files.writeString(draft.resolve("file"), "build " + builds.incrementAndGet()));
+                        return Files.readString(entry.resolve("file"));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                })
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of("build 1"), seen);
+    }
+
+    @Test
+    void keepsNothingOfAFailedBuild() throws IOException {
+        Cache cache = new Cache(root);
+
+        assertThrows(
+                IOException.class,
+                () -> cache.get(
+                        "entry",
+                        draft -> Files.readString(
+                                Files.createFile(draft.resolve("part")).resolve("missing"))));
+
+        assertEquals(List.of("entry.lock"), List.of(root.toFile().list()));
+    }
+
+    @Test
+    void removesWhatHasNotBeenUsedForAMonth() throws IOException {
+        Cache cache = new Cache(root);
+        Path old = Files.setLastModifiedTime(cache.get("old", draft -> {}), FileTime.fromMillis(0));
+        Path used = Files.setLastModifiedTime(Files.createDirectory(root.resolve("used")), FileTime.fromMillis(0));
+
+        cache.get("used", draft -> {});
+        cache.get("new", draft -> {});
+
+        assertEquals(List.of(false, true), List.of(Files.exists(old), Files.exists(used)));
+    }
+}
