@@ -85,9 +85,11 @@ public final class ProgramFormat {
                     "2",
                     ProgramSettings.Edition.SECOND,
                     "3",
-                    ProgramSettings.Edition.THIRD)),
-            "3",
-            "how programs run and are read; 1: as in release 0.2.0, 2: as in 0.3.0");
+                    ProgramSettings.Edition.THIRD,
+                    "4",
+                    ProgramSettings.Edition.FOURTH)),
+            "4",
+            "how programs run and are read; 1, 2, 3: as in release 0.2.0, 0.3.0, 0.4.0");
 
     private static final Parameter<ImmutableList<String>> LINES = Parameter.of(
             "at",

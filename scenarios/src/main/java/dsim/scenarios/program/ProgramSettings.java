@@ -45,7 +45,9 @@ public record ProgramSettings(
          * loop never oversleeps.
          */
         SECOND,
-        THIRD;
+        /** As in release 0.4.0. */
+        THIRD,
+        FOURTH;
 
         /** The value of the key {@code edition}. */
         public int number() {

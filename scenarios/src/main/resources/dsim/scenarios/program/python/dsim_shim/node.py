@@ -41,7 +41,6 @@ from . import (
 from .patching import replace
 
 FILE_BYTES_MAX = 1 << 30
-CURRENT_EDITION = 3
 
 
 def _await_step() -> None:
@@ -89,12 +88,12 @@ def _prepare(setup: dict[str, Any]) -> None:
     scheduler.start(int(setup["seed"]), processes.idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
-    is_current = setup["edition"] >= CURRENT_EDITION
-    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=is_current)
+    since_edition_3 = setup["edition"] >= 3
+    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=since_edition_3)
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()
-    if is_current:
+    if since_edition_3:
         console.start()
         descriptors.start_limit()
         slack.is_on = True
