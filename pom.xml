@@ -60,7 +60,6 @@
     <fastcsv.version>4.4.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
     <asm.version>9.11.1</asm.version>
-    <teavm.version>0.16.0</teavm.version>
 
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
@@ -120,6 +119,16 @@
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
+        <artifactId>netty-common</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-buffer</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
         <artifactId>netty-transport</artifactId>
         <version>${netty.version}</version>
       </dependency>
@@ -174,6 +183,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -595,6 +609,26 @@
       </activation>
       <properties>
         <bitcoin.blocks>${bitcoin.data}/main/blocks-0-4312.blk</bitcoin.blocks>
+      </properties>
+    </profile>
+    <!-- Compiles the simulator for browsers, adds it to the jars, and packs the release archive. -->
+    <profile>
+      <id>dist</id>
+      <modules>
+        <module>scenarios/browser</module>
+      </modules>
+    </profile>
+    <!-- Tests that are skipped are not compiled. -->
+    <profile>
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
     <!-- Downloads 120 MB of Apache Spark, and tests sweeps on a cluster. -->

@@ -32,6 +32,22 @@
       <artifactId>reports</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jgrapht</groupId>
+      <artifactId>jgrapht-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jgrapht</groupId>
+      <artifactId>jgrapht-io</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-math3</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -51,7 +67,11 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <!-- Rewrites Java programs, and classes in the step of the build that compiles the simulator for browsers. -->
+    <!-- Rewrites Java programs. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
@@ -112,7 +132,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>packaged,${excluded.tests}</excludedGroups>
+              <excludedGroups>packaged,dist,${excluded.tests}</excludedGroups>
             </configuration>
           </execution>
           <execution>
@@ -170,6 +190,13 @@
           <filters>
             <filter>
               <artifact>dsim:*</artifact>
+              <includes>
+                <include>**</include>
+              </includes>
+            </filter>
+            <!-- The compiler for browsers, which the profile "dist" adds to both jars, uses further classes. -->
+            <filter>
+              <artifact>org.ow2.asm:*</artifact>
               <includes>
                 <include>**</include>
               </includes>
@@ -359,34 +386,14 @@
       <!--
         bitcoin-blocks: with -Dbitcoin.data, puts the first blocks of the main network into the program.
 
-        simulator-for-browsers: compiles the simulator for reports that run. Only `package` does this and loads TeaVM, and
-        PageCompiler keeps its last result while the classes that TeaVM has read stay the same.
-
         class-archive: the launcher's archive of parsed classes (class data sharing) halves the start-up time. Some commands list
         the classes that they load; the launcher's first call writes them. On a Java without such archives, the launcher works without.
 
-        -Dmaven.antrun.skip leaves out the last two.
+        -Dmaven.antrun.skip leaves out the archive.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>org.teavm</groupId>
-            <artifactId>teavm-tooling</artifactId>
-            <version>${teavm.version}</version>
-          </dependency>
-          <dependency>
-            <groupId>org.teavm</groupId>
-            <artifactId>teavm-classlib</artifactId>
-            <version>${teavm.version}</version>
-          </dependency>
-          <dependency>
-            <groupId>org.teavm</groupId>
-            <artifactId>teavm-jso-impl</artifactId>
-            <version>${teavm.version}</version>
-          </dependency>
-        </dependencies>
         <executions>
           <execution>
             <id>bitcoin-blocks</id>
@@ -400,30 +407,6 @@
                 <property name="blocks" value="${project.build.outputDirectory}/dsim/algorithms/bitcoin/peer/blocks-0-4312.blk"/>
                 <delete file="${blocks}"/>
                 <copy if:set="bitcoin.data" file="${bitcoin.blocks}" tofile="${blocks}"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>simulator-for-browsers</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <java classname="dsim.scenarios.browser.compiler.PageCompiler" fork="true" maxmemory="3g" failonerror="true">
-                  <!-- The simpler compiler of the JVM takes 40 % less processor time here. -->
-                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <jvmarg value="-XX:+UseSerialGC"/>
-                  <jvmarg value="-XX:MetaspaceSize=256m"/>
-                  <classpath>
-                    <path refid="maven.compile.classpath"/>
-                    <path refid="maven.plugin.classpath"/>
-                  </classpath>
-                  <arg value="${project.build.outputDirectory}"/>
-                  <arg value="${project.build.directory}/browser"/>
-                  <arg value="dsim."/>
-                </java>
               </target>
             </configuration>
           </execution>
@@ -489,21 +472,6 @@
                 <descriptor>src/main/assembly/sources.xml</descriptor>
               </descriptors>
               <finalName>dsim</finalName>
-            </configuration>
-          </execution>
-          <execution>
-            <id>release</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>src/main/assembly/release.xml</descriptor>
-              </descriptors>
-              <finalName>dsim-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>
         </executions>

@@ -113,4 +113,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The module "browser" replaces dsim.jar, so the tests wait for it. -->
+    <profile>
+      <id>dist</id>
+      <dependencies>
+        <dependency>
+          <groupId>dsim</groupId>
+          <artifactId>browser</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -3,11 +3,11 @@
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <fileSets>
     <fileSet>
-      <directory>src/main/release</directory>
+      <directory>${maven.multiModuleProjectDirectory}/scenarios/src/main/release</directory>
       <outputDirectory/>
     </fileSet>
     <fileSet>
-      <directory>../algorithms/src/main/resources/dsim/algorithms/bitcoin/peer</directory>
+      <directory>${maven.multiModuleProjectDirectory}/algorithms/src/main/resources/dsim/algorithms/bitcoin/peer</directory>
       <outputDirectory>notices/bitcoin-blocks</outputDirectory>
       <includes>
         <include>*.txt</include>

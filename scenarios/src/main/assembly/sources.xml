@@ -34,5 +34,9 @@
       <directory>src/compat/java</directory>
       <outputDirectory/>
     </fileSet>
+    <fileSet>
+      <directory>browser/src/main/java</directory>
+      <outputDirectory/>
+    </fileSet>
   </fileSets>
 </assembly>

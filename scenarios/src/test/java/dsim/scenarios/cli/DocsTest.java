@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.Kind;
-import dsim.scenarios.browser.LivePage;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.playground.LivePage;
 import dsim.trace.TraceEvent;
 import java.io.IOException;
 import java.net.URI;
@@ -120,7 +120,7 @@ class DocsTest {
     /** Before {@code package}, these commands only have their options checked. */
     @ParameterizedTest
     @MethodSource("pagesForBrowsers")
-    @Tag("packaged")
+    @Tag("dist")
     @Tag("proof")
     void showCommandsForBrowsersThatWork(Page page) throws IOException {
         showCommandsThatWork(page);

@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Algorithm;
 import dsim.reports.print.PageProgram;
-import dsim.scenarios.browser.LivePage;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.playground.LivePage;
 import picocli.CommandLine.Option;
 
 /** The option for HTML reports that can run their scenario again. */
@@ -73,6 +73,6 @@ public final class LiveReport {
     public static LivePage largest(Console console) {
         return LivePage.largest(console.algorithms())
                 .orElseThrow(() -> new UsageException(
-                        "this build has no simulator for browsers: build it with 'mvn -q -DskipTests package'"));
+                        "this build has no simulator for browsers: build it with 'mvn -q -DskipTests -Pdist package'"));
     }
 }

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of a release, unpacked in a folder with a blank in its name. Runs after {@code package}. */
-@Tag("packaged")
 @DisabledOnOs(OS.WINDOWS)
 class ReleaseArchiveIT {
 
@@ -132,6 +131,23 @@ class ReleaseArchiveIT {
                 """.replace("DSIM", dsim));
 
             assertFalse(out.contains("NoClassDefFound") || out.contains("Exception"), out);
+        }
+    }
+
+    @Test
+    void writesAReportThatRuns() throws IOException, InterruptedException {
+        sh("dsim run bully-leader-crash --html page.html --live");
+
+        assertTrue(Files.size(directory.resolve("page.html")) < 3_000_000, "larger than 3 MB");
+    }
+
+    @Test
+    void hasTheCompilerForBrowsersInBothJars() throws IOException, InterruptedException {
+        for (String jar : List.of("dsim.jar", "dsim-library.jar")) {
+            String out = sh("javap -cp '" + home.resolve("lib").resolve(jar)
+                    + "' dsim.scenarios.browser.compiler.PageCompiler");
+
+            assertTrue(out.contains("public static void main(java.lang.String[])"), out);
         }
     }
 

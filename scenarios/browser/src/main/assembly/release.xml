@@ -6,20 +6,20 @@
   </formats>
   <files>
     <file>
-      <source>src/main/launcher/dsim</source>
+      <source>${scenarios}/src/main/launcher/dsim</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
       <lineEnding>lf</lineEnding>
     </file>
     <file>
-      <source>src/main/launcher/dsim.cmd</source>
+      <source>${scenarios}/src/main/launcher/dsim.cmd</source>
       <outputDirectory>bin</outputDirectory>
       <lineEnding>crlf</lineEnding>
     </file>
   </files>
   <fileSets>
     <fileSet>
-      <directory>${project.build.directory}</directory>
+      <directory>${scenarios}/target</directory>
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>dsim.jar</include>
@@ -31,6 +31,6 @@
     </fileSet>
   </fileSets>
   <componentDescriptors>
-    <componentDescriptor>src/main/assembly/credits.xml</componentDescriptor>
+    <componentDescriptor>../src/main/assembly/credits.xml</componentDescriptor>
   </componentDescriptors>
 </assembly>

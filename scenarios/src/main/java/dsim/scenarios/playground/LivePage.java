@@ -1,4 +1,4 @@
-package dsim.scenarios.browser;
+package dsim.scenarios.playground;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The program of an HTML report whose reader can change the scenario and run it again: the simulator, compiled for browsers by {@code
- * mvn package}.
+ * The program of an HTML report whose reader can change the scenario and run it again: the simulator, which the module {@code
+ * scenarios/browser} compiles.
  */
 public final class LivePage {
 
@@ -119,7 +119,7 @@ public final class LivePage {
     }
 
     /** The files that the algorithms of the page read. */
-    ImmutableSet<String> files() {
+    public ImmutableSet<String> files() {
         return simulator.exports().asMap().values().stream()
                 .filter(words -> words.stream().anyMatch(algorithms::contains))
                 .flatMap(Collection::stream)

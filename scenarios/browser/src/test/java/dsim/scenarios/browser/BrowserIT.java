@@ -14,6 +14,7 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.playground.LivePage;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;

@@ -1,0 +1,113 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+
+/** The two jars that users get. The profile {@code dist} adds classes to them, and runs these tests again. */
+@Tag("packaged")
+@Tag("dist")
+class PackagedJarsIT {
+
+    private static final Path LIBRARY = Path.of("target/dsim-library.jar").toAbsolutePath();
+
+    /** The packages that come with the JDK, with JUnit, and with Guava, on which the library depends. */
+    private static final String PROVIDED = "(java|javax|com/sun|org/(w3c|xml|junit|opentest4j)|com/google/common)/.*";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dsim.jar", "dsim-library.jar"})
+    void containEveryClassThatDsimCalls(String name) throws IOException {
+        try (ZipFile jar = new ZipFile("target/" + name)) {
+            Set<String> called = new TreeSet<>();
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                if (entry.getName().matches("dsim/(?!shaded/).*\\.class")) {
+                    collect(new ClassReader(jar.getInputStream(entry)), called);
+                }
+            }
+
+            List<String> missing = called.stream()
+                    .filter(type -> !type.matches(PROVIDED) && jar.getEntry(type + ".class") == null)
+                    .toList();
+
+            assertEquals(List.of(), missing);
+        }
+    }
+
+    @Test
+    void runAJavaProgramFromTheLibrary() throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("Hello.java"),
+                "class Hello { public static void main(String[] words) { System.out.println(\"ready 7\"); } }");
+
+        assertPasses("java: Hello.java");
+    }
+
+    @Test
+    void runAPythonProgramFromTheLibrary() throws IOException, InterruptedException {
+        PythonLab.assumePython();
+        Files.writeString(directory.resolve("hello.py"), "print('ready 7')");
+
+        assertPasses("python: hello.py");
+    }
+
+    private void assertPasses(String program) throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("s.yaml"),
+                "{stop: {at: 1s}, nodes: {a: {" + program + "}}, expect: [{finally: {prints: 'ready [0-9]'}}]}");
+        ImmutableList<String> classPath = Splitter.on(File.pathSeparator)
+                .splitToStream(System.getProperty("java.class.path"))
+                .filter(jar -> Path.of(jar).toUri().getPath().contains("/com/google/guava/"))
+                .collect(ImmutableList.toImmutableList());
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        LIBRARY + File.pathSeparator + String.join(File.pathSeparator, classPath),
+                        Main.class.getName(),
+                        "run",
+                        "s.yaml")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertEquals(0, process.waitFor(), out);
+    }
+
+    private static void collect(ClassReader reader, Set<String> called) {
+        Remapper collector = new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String type) {
+                called.add(type);
+                return type;
+            }
+        };
+        reader.accept(new ClassRemapper(new ClassWriter(0), collector), ClassReader.SKIP_DEBUG);
+    }
+}
