@@ -2,6 +2,8 @@ package dsim.node;
 
 import static dsim.node.Hook.Place.RESULT;
 
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -61,9 +63,19 @@ public final class Reports {
         return "";
     }
 
-    private static String here() {
-        String place = place(new Throwable().getStackTrace());
+    static String placeOrLibrary(StackTraceElement[] stack) {
+        String place = place(stack);
         return place.isEmpty() ? LIBRARY : place;
+    }
+
+    private static String here() {
+        return placeOrLibrary(new Throwable().getStackTrace());
+    }
+
+    /** The stack of a thread, whatever a security manager of the program allows. */
+    @SuppressWarnings("removal")
+    public static StackTraceElement[] stack(Thread thread) {
+        return AccessController.doPrivileged((PrivilegedAction<StackTraceElement[]>) thread::getStackTrace);
     }
 
     /** Warns once for each line of the program. */
@@ -87,14 +99,13 @@ public final class Reports {
             cause = place(next.getStackTrace()).isEmpty() ? cause : next;
         }
         String text = error.toString();
-        String place = place(cause.getStackTrace());
         List<String> words = new ArrayList<>();
         for (StackTraceElement frame : cause.getStackTrace()) {
             if (isOwn(frame) && words.size() < FRAMES_MAX) {
                 words.add(0, portable(position(frame) + "  " + frame.getClassName() + "." + frame.getMethodName()));
             }
         }
-        words.add(0, portable(place.isEmpty() ? LIBRARY : place));
+        words.add(0, portable(placeOrLibrary(cause.getStackTrace())));
         words.add(
                 0,
                 portable((text.contains(cause.toString()) ? text : text + ", caused by " + cause)

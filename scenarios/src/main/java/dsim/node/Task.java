@@ -46,6 +46,23 @@ final class Task {
     @Nullable
     Object wanted;
 
+    /** The remote call whose result it waits for. */
+    Waits.@Nullable RemoteCall remoteCall;
+
+    /** The last search that has reached it. */
+    @Nullable
+    Cycles visitedBy;
+
+    /** Whether it is in a deadlock that has been reported. */
+    boolean isDeadlocked;
+
+    /** The pool whose worker it is. */
+    @Nullable
+    Object pool;
+
+    /** The uptime at which it has begun the last task of its pool. */
+    long busySince;
+
     boolean isReady() {
         return !isSuspended && (deadline <= Clock.stepTime || condition != null && condition.getAsBoolean());
     }

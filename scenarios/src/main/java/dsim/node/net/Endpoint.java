@@ -66,6 +66,19 @@ public abstract class Endpoint extends Descriptor {
         return numbers;
     }
 
+    /** The other end of an open connection, if this process has it. */
+    final @Nullable Endpoint otherEnd() {
+        for (Endpoint each : BOUND.values()) {
+            if (remote != null
+                    && BOUND.containsKey(number)
+                    && each.local.getPort() == remote.getPort()
+                    && new InetSocketAddress(source(), local.getPort()).equals(each.remote)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
     boolean resetsAtClose() {
         return false;
     }

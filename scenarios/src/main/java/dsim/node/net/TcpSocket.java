@@ -3,6 +3,7 @@ package dsim.node.net;
 import dsim.node.BusyLoops;
 import dsim.node.Channel;
 import dsim.node.NativeBytes;
+import dsim.node.Waits;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -12,9 +13,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /** A connection or a listener. */
-final class TcpSocket extends Endpoint {
+final class TcpSocket extends Endpoint implements Waits.RemoteCall {
 
     private static final int WRITE_MAX = 1 << 20;
 
@@ -37,6 +39,9 @@ final class TcpSocket extends Endpoint {
 
     /** Whether the connection carries RMI. */
     boolean isRmi;
+
+    private boolean isClient;
+    private @Nullable Thread lastReader;
 
     @Override
     String kind() {
@@ -98,6 +103,7 @@ final class TcpSocket extends Endpoint {
     void beginConnect(InetSocketAddress to) throws IOException {
         bindToSend();
         remote = to;
+        isClient = true;
         Channel.send("connect", number, to.getAddress().getHostAddress(), to.getPort());
     }
 
@@ -126,10 +132,13 @@ final class TcpSocket extends Endpoint {
     @Override
     int read(long address, int length) throws IOException {
         Outbox.endMessage();
+        lastReader = Thread.currentThread();
+        Waits.awaitResult(isRmi && isClient ? this : null);
         int status = await(this::isReadable);
         if (status != 0) {
             return status;
         }
+        Waits.awaitResult(null);
         int count = 0;
         while (count < length && !received.isEmpty()) {
             count += NativeBytes.write(received.element(), address + count, length - count);
@@ -147,6 +156,11 @@ final class TcpSocket extends Endpoint {
             throw new SocketException(failure.equals("TIMED_OUT") ? "Connection timed out" : "Connection reset");
         }
         return -1;
+    }
+
+    @Override
+    public @Nullable Thread server() {
+        return otherEnd() instanceof TcpSocket other ? other.lastReader : null;
     }
 
     /** A blocking call hands over more than there is room for, so that a write stays one message, and then waits for room. */

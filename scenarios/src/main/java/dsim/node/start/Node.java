@@ -9,14 +9,13 @@ import dsim.node.Entropy;
 import dsim.node.Hook;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
+import dsim.node.StuckThreads;
 import dsim.node.Switches;
 import dsim.node.Terminal;
 import dsim.node.disk.Disk;
 import dsim.node.disk.FileOutput;
 import dsim.node.net.Endpoint;
 import dsim.node.net.Names;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,6 +52,9 @@ public final class Node {
         Scheduler.start(Node::idle);
         Entropy.start(setup.number("seed"));
         Clock.start(setup.number("started"));
+        if (setup.number("edition") >= 4) {
+            StuckThreads.start();
+        }
         if (setup.isTrue("preemptive")) {
             Switches.start(setup.number("seed"), setup.list("switches"));
         }
@@ -75,6 +77,7 @@ public final class Node {
     }
 
     private static void idle(long deadline) {
+        StuckThreads.onIdle();
         endStep("idle", deadline == Scheduler.NEVER ? -1 : deadline);
         awaitStep();
     }
@@ -89,26 +92,25 @@ public final class Node {
     /** Applies dsim's events until it lets the program run. */
     private static void awaitStep() {
         String[] words = Channel.receive();
-        while (!words[0].equals("run")) {
+        while (!words[0].equals("run") && !words[0].equals("end")) {
             switch (words[0]) {
                 case "typed" -> Terminal.onTyped(Channel.decode(words[1]));
-                case "end" -> throw reportThreads();
                 default -> Endpoint.onEvent(words);
             }
             words = Channel.receive();
         }
         Clock.beginStep(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
+        if (words[0].equals("end")) {
+            throw reportThreads();
+        }
     }
 
-    /** Whatever a security manager of the program allows. */
-    @SuppressWarnings("removal")
     private static Error reportThreads() {
         Terminal.SCREEN.endLine();
+        StuckThreads.onEnd();
         Set<String> places = new LinkedHashSet<>();
         for (Thread thread : Scheduler.threads()) {
-            StackTraceElement[] stack =
-                    AccessController.doPrivileged((PrivilegedAction<StackTraceElement[]>) thread::getStackTrace);
-            places.add(Reports.portable(Reports.place(stack)));
+            places.add(Reports.portable(Reports.place(Reports.stack(thread))));
         }
         places.remove("");
         return Channel.sendLast("waiting", places.toArray());
@@ -120,6 +122,7 @@ public final class Node {
         if (Scheduler.hasBaton() && !Channel.isBroken()) {
             FileOutput.endLines();
             Terminal.SCREEN.endLine();
+            StuckThreads.onEnd();
             endStep("exit", status & 0xff);
             Channel.flush();
         }

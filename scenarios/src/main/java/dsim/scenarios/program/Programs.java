@@ -10,6 +10,7 @@ import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
@@ -32,12 +33,14 @@ public interface Programs extends AutoCloseable {
     /**
      * What the programs add to the result of their run.
      *
+     * @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
      * @param counts further metrics by name
      * @param fixed what no group has varied
      * @param edition the earliest one of the groups
      */
     record Findings(
             ImmutableList<String> warnings,
+            Optional<String> lockWaits,
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,
             ProgramSettings.Edition edition) {}

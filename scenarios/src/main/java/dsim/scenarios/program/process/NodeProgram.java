@@ -100,19 +100,18 @@ final class NodeProgram implements Program {
             hasRun = true;
             output.onStart();
         }
-        Instant now = machine.now();
-        process.send("run", machine.uptime().toNanos(), now.getEpochSecond(), now.getNano());
-        step();
+        step("run");
     }
 
     @Override
     public void onEndOfRun() {
-        process.send("end");
-        step();
+        step("end");
     }
 
     /** Executes the commands of the process up to the last one of this step. */
-    private void step() {
+    private void step(String kind) {
+        Instant now = machine.now();
+        process.send(kind, machine.uptime().toNanos(), now.getEpochSecond(), now.getNano());
         process.beginStep();
         try {
             boolean isRunning = true;
@@ -140,6 +139,13 @@ final class NodeProgram implements Program {
             case "print" -> output.onLine(text(words, 0), text(words, 1));
             case "exception" ->
                 machine.emit(new ProgramObservation.Raised(text(words, 0), text(words, 1), texts(words, 2)));
+            case "deadlock" -> machine.emit(StuckThreads.deadlock(texts(words, 0)));
+            case "blocked" -> run.onBlocked(node, text(words, 0), text(words, 1));
+            case "starved" ->
+                run.warn(
+                        node,
+                        StuckThreads.starved(
+                                words.get(0).equals("common"), Long.parseLong(words.get(1)), texts(words, 2)));
             case "preempted" -> machine.emit(new ProgramObservation.Preempted(text(words, 0)));
             case "warning" -> run.warn(node, text(words, 0));
             case "read" -> run.onRead(Path.of(text(words, 0)));

@@ -118,6 +118,7 @@ public final class ProcessPrograms implements Programs {
                 : idle.size();
         return new Findings(
                 warnings.build(),
+                run.lockWaits(),
                 ImmutableMap.copyOf(Maps.filterValues(
                         ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, unmatched), each -> each > 0)),
                 Stream.of(Variation.values())

@@ -22,11 +22,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -38,6 +40,7 @@ public final class RunState implements AutoCloseable {
 
     private static final int WARNINGS_MAX = 20;
     private static final int NAMES_MAX = 5;
+    private static final int LOCK_WAITS_MAX = 4;
 
     private final Seed seed;
     private final ImmutableSet<String> typesInFaults;
@@ -54,6 +57,7 @@ public final class RunState implements AutoCloseable {
     private final Map<String, Integer> disksLost = new HashMap<>();
     private final Map<String, Duration> firstStarts = new HashMap<>();
     private final Set<Path> read = new LinkedHashSet<>();
+    private final List<String> lockWaits = new ArrayList<>();
     private int startsWithOwnHash;
 
     /**
@@ -153,6 +157,19 @@ public final class RunState implements AutoCloseable {
         if (warnings.size() < WARNINGS_MAX || warnings.containsKey(text)) {
             warnings.computeIfAbsent(text, any -> new LinkedHashSet<>()).add(node.name());
         }
+    }
+
+    void onBlocked(ProgramNode node, String thread, String place) {
+        lockWaits.add(thread + " of " + node.name() + " waits for a lock at " + place);
+    }
+
+    /** One sentence on the threads that still waited for a lock when their process or the run ended. */
+    Optional<String> lockWaits() {
+        int more = lockWaits.size() - LOCK_WAITS_MAX;
+        return lockWaits.isEmpty()
+                ? Optional.empty()
+                : Optional.of("At the end, " + String.join("; ", Iterables.limit(lockWaits, LOCK_WAITS_MAX))
+                        + (more > 0 ? "; and " + more + " more." : "."));
     }
 
     void onRead(Path file) {

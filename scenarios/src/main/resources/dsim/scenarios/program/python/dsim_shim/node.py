@@ -35,6 +35,7 @@ from . import (
     scheduler,
     signals,
     slack,
+    stuck,
     terminal,
     threads,
 )
@@ -47,17 +48,22 @@ def _await_step() -> None:
     """Applies dsim's events until it lets the program run."""
     while True:
         kind, *arguments = channel.receive()
-        if kind == "run":
+        if kind in ("run", "end"):
             uptime, seconds, nanos = map(int, arguments)
             clock.offset = seconds * 10**9 + nanos - uptime
             scheduler.begin_step(uptime)
+            if kind == "end":
+                _report_threads()
             return
         if kind == "typed":
             terminal.on_typed(*arguments)
-        elif kind == "end":
-            _report_threads()
         else:
             endpoints.on_event(kind, *arguments)
+
+
+def _on_idle(deadline: int) -> None:
+    stuck.on_idle()
+    processes.idle(deadline)
 
 
 def _idle(deadline: int) -> None:
@@ -67,6 +73,7 @@ def _idle(deadline: int) -> None:
 
 def _report_threads() -> NoReturn:
     terminal.screen.end_line()
+    stuck.on_end()
     frames = sys._current_frames()
     places = dict.fromkeys(reports.place(frames.get(task.real_ident)) for task in scheduler.tasks)
     channel.send_last("waiting", *(reports.portable(place) for place in places if place))
@@ -85,11 +92,13 @@ def _prepare(setup: dict[str, Any]) -> None:
     confinement.start((setup["disk"], setup["stacks"], loader.cache))
     endpoints.has_buffers = setup["buffers"]
     clock.restarted_nanos = int(setup["restarted"])
-    scheduler.start(int(setup["seed"]), processes.idle)
+    scheduler.start(int(setup["seed"]), _on_idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
     since_edition_3 = setup["edition"] >= 3
-    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=since_edition_3)
+    preemption.start(
+        int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=since_edition_3
+    )
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()
@@ -97,6 +106,8 @@ def _prepare(setup: dict[str, Any]) -> None:
         console.start()
         descriptors.start_limit()
         slack.is_on = True
+    if setup["edition"] >= 4:
+        stuck.start()
 
 
 def _run_main(setup: dict[str, Any]) -> int:
@@ -128,4 +139,5 @@ def run(descriptor: int) -> NoReturn:
     files.flush_all()
     with contextlib.suppress(AttributeError, ValueError):
         sys.stdout.flush()
+    stuck.on_end()
     processes.end(status & 0xFF)

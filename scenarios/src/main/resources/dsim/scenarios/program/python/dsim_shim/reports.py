@@ -16,6 +16,7 @@ from .patching import after_import, replace
 
 TEXT_MAX = 2000
 FRAMES_MAX = 12
+LIBRARY = "a thread of a library"
 
 _SHIM = os.path.dirname(__file__) + os.sep
 _LIBRARY = os.path.dirname(os.__file__) + os.sep
@@ -53,7 +54,7 @@ def place(frame: FrameType | None) -> str:
 
 
 def _here() -> str:
-    return place(sys._getframe()) or "a thread of a library"
+    return place(sys._getframe()) or LIBRARY
 
 
 def warn(text: str) -> None:

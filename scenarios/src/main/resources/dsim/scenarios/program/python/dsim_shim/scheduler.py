@@ -10,6 +10,7 @@ import gc
 import itertools
 from _thread import allocate_lock, get_ident
 from collections.abc import Callable
+from typing import Any
 
 from . import reports
 
@@ -37,6 +38,8 @@ class Task:
         self.condition: Callable[[], object] | None = None
         self.deadline: int | None = 0
         self.interrupts: list[Callable[[], object]] = []
+        self.wanted: Any = None
+        """The lock that it waits for without a timeout, or the task that it joins."""
         self.work = 0
         self.naps = 0
         self.is_napping = False

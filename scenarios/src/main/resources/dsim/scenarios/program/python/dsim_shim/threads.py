@@ -33,7 +33,29 @@ def _check_timeout(blocking: bool, timeout: float) -> None:
         raise OverflowError("timeout value is too large")
 
 
+def _wait_for(wanted: object, condition: Callable[[], object], seconds: float | None) -> None:
+    task = scheduler.current
+    outer, task.wanted = task.wanted, wanted if seconds is None else None  # a signal handler may wait inside a wait
+    try:
+        scheduler.wait(condition, seconds)
+    finally:
+        task.wanted = outer
+
+
 class Lock:
+    _holder: scheduler.Task | None = None
+
+    _is_reentrant = False
+
+    _is_scoped = False
+    """Whether the holder will release it itself, since `with` or an `RLock` has taken it."""
+
+    _is_mutex = False
+    """Whether `with` has ever asked for it, or its holder has released it."""
+
+    _is_signal = False
+    """Whether another thread has ever released it, or it belongs to a waiter of a `Condition`."""
+
     def __init__(self) -> None:
         self._is_held = False
         self._waiters = 0
@@ -44,14 +66,22 @@ class Lock:
         if blocking and (self._is_held or self._waiters):
             self._contend(None if timeout < 0 else timeout)
         was_free, self._is_held = not self._is_held, True
+        if was_free:
+            self._holder, self._is_scoped = scheduler.current, self._is_reentrant
         return was_free
+
+    def __enter__(self, blocking: bool = True, timeout: float = -1) -> bool:
+        self._is_mutex = True
+        is_taken = self.acquire(blocking, timeout)
+        self._is_scoped = not self._is_signal
+        return is_taken
 
     def _contend(self, seconds: float | None) -> None:
         self._waiters += 1
         try:
             if not self._is_held:
                 scheduler.let_others_run()  # or a thread that takes the lock in a loop would starve them
-            scheduler.wait(lambda: not self._is_held, seconds)
+            _wait_for(self, lambda: not self._is_held, seconds)
         finally:
             self._waiters -= 1
 
@@ -59,6 +89,10 @@ class Lock:
         if not self._is_held:
             raise RuntimeError("release unlocked lock")
         self._is_held = False
+        if self._holder is scheduler.current:
+            self._is_mutex = True
+        else:
+            self._is_signal = True
 
     def locked(self) -> bool:
         return self._is_held
@@ -78,9 +112,27 @@ class Lock:
     def __hash__(self) -> int:
         return object.__hash__(self)  # this class is older than the replacement of that method
 
-    __enter__ = acquire_lock = acquire
+    acquire_lock = acquire
     locked_lock = locked
     release_lock = release
+
+
+def _lock_of_library() -> Lock:
+    """`threading` takes such a lock as the core of an `RLock`, and for each waiter of a `Condition`."""
+    lock = Lock()
+    lock._is_reentrant = sys._getframe(2).f_code.co_name == "__init__"
+    lock._is_signal = not lock._is_reentrant
+    return lock
+
+
+def may_run(task: scheduler.Task) -> bool:
+    """Whether a thread could still release a lock: it has not ended, and waits neither for a lock nor for a thread."""
+    awaits_signal = isinstance(task.wanted, Lock) and task.wanted._is_signal
+    return _is_alive(_threading._active[_idents[task]]) and (awaits_signal or not task.wanted)
+
+
+def name(task: scheduler.Task) -> str:
+    return f"'{_threading._active[_idents[task]].name}'"
 
 
 def _ident() -> int:
@@ -156,7 +208,8 @@ def _join(thread: Any, timeout: float | None = None) -> None:
         raise RuntimeError("cannot join thread before it is started")
     if thread is _threading.current_thread():
         raise RuntimeError("cannot join current thread")
-    scheduler.wait(lambda: not _is_alive(thread), timeout)
+    joined = next((task for task, ident in _idents.items() if ident == thread.ident), None)
+    _wait_for(joined, lambda: not _is_alive(thread), timeout)
 
 
 def _describe(thread: Any) -> str:
@@ -201,7 +254,7 @@ def install() -> None:
     hide("_queue")
     _threading = importlib.import_module("threading")
     _threading._after_fork.__code__ = (lambda: None).__code__  # it stays registered; `forget_others` takes its place
-    replace(_threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, excepthook=lambda _arguments: None)
+    replace(_threading, Lock=Lock, _allocate_lock=_lock_of_library, _CRLock=None, excepthook=lambda _arguments: None)
     replace(_threading, _time=time.monotonic)  # from 3.14 on, the module is loaded before the clock is replaced
     replace(_threading, local=importlib.import_module("_threading_local").local, _shutdown=join_all)
     replace(_threading.Thread, start=_start, join=_join, is_alive=_is_alive, __repr__=_describe)
