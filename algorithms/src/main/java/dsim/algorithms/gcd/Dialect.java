@@ -11,7 +11,7 @@ public enum Dialect {
     F23("JOIN", Answering.TEXT, Announcing.LEADER),
     F24("BEGIN", Answering.TEXT, Announcing.IDENTITY, Asking.TRIPLE, Asking.IDENTITY),
     F25("HOWDY", "BEGIN", "ELECT", "GOT_IT", "I_AM_LEADER", Answering.TEXT, Announcing.IDENTITY),
-    /** A GCD accepts the verbs of all terms, and members {@linkplain AdaptiveTransport imitate} the programs that they hear. */
+    /** Requests and greetings have the verbs of any term, and members {@linkplain AdaptiveTransport imitate} the programs that they hear. */
     ANY("JOIN", Answering.MEMBERS, Announcing.MEMBERS);
 
     final String join;

@@ -32,6 +32,8 @@ public final class Gcd implements AlgorithmProvider {
 
     private static final long FIRST_SU_ID = 1_000_000;
 
+    private static final String ANY_GREETING = "the dialect 'any' accepts the greeting of every year";
+
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
         return ImmutableList.of(server(), member(), client(), bully(), nonsense());
@@ -69,6 +71,7 @@ public final class Gcd implements AlgorithmProvider {
                         GroupMessage.class,
                         (group, context) -> new GcdMember(group.config(), context))
                 .summary("group member that answers greetings at once, late or never (lab 1 of CPSC 5520)")
+                .revision(2, ANY_GREETING)
                 .transport(config -> GroupTransport.member(config.format()))
                 .deadlines(GcdMember.Config::deadlines)
                 .narrator(GcdNarration.SENTENCES)
@@ -135,6 +138,7 @@ public final class Gcd implements AlgorithmProvider {
                         "an election ends when all members follow another program",
                         "election.count",
                         "election.duration")
+                .revision(4, ANY_GREETING)
                 .live(
                         "bully",
                         "Joins a group at its Group Coordinator Daemon and takes part in elections",

@@ -230,7 +230,7 @@ final class GroupCodec implements Codec<GroupMessage> {
         return switch (transport.listener()) {
             case GCD -> GcdRequests.read(value, transport.rules().orElseThrow());
             case MEMBER ->
-                value.equals(Pickled.of(format().hello()))
+                format().isHello(value)
                         ? new Hello()
                         : new InvalidRequest(new Reply("Unexpected message: " + PythonText.str(value), true));
             case PEER -> PeerMessages.question(value, format());

@@ -36,6 +36,13 @@ public record MessageFormat(
         return overrides.helloVerb().map(Verb::text).orElse(dialect.hello);
     }
 
+    /** Whether a member accepts this as a greeting. */
+    boolean isHello(Pickled verb) {
+        return verb.equals(Pickled.of(hello()))
+                || dialect == Dialect.ANY
+                        && Stream.of(Dialect.values()).anyMatch(term -> verb.equals(Pickled.of(term.hello)));
+    }
+
     String election() {
         return overrides.electionVerb().map(Verb::text).orElse(dialect.election);
     }

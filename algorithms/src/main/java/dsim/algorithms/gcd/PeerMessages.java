@@ -59,7 +59,7 @@ final class PeerMessages {
                 return new Probe();
             } else if (parts.hasVerb(OK, format.ok())) {
                 return ok(parts);
-            } else if (value instanceof Text && parts.verb().equals(format.hello())) {
+            } else if (format.isHello(value)) {
                 return new Hello();
             }
         }

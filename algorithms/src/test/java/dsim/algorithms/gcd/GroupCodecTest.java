@@ -65,6 +65,18 @@ class GroupCodecTest {
                 .codec(SELF);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ANY, F22, true", "ANY, F25, true", "F22, F25, false", "F25, F22, false"})
+    void acceptsTheGreetingOfEveryYearInTheDialectAnyOnly(Dialect member, Dialect client, boolean isAccepted)
+            throws MalformedMessageException {
+        Codec<GroupMessage> codec =
+                GroupTransport.member(new MessageFormat(member, 4)).codec(SELF);
+
+        GroupMessage read = heard(codec, HexFormat.of().parseHex(said(client, new GroupMessage.Hello())));
+
+        assertEquals(isAccepted, read instanceof GroupMessage.Hello);
+    }
+
     private static String said(Dialect term, GroupMessage message) {
         ByteSink out = new ByteSink();
         peer(term).encode(message, out);

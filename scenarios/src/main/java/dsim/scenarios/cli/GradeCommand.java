@@ -126,7 +126,8 @@ final class GradeCommand implements Callable<Integer> {
                 console,
                 file,
                 search.overrides(console, set),
-                classList.map(list -> ClassList.read(console, list)).orElse(ClassList.NONE));
+                classList.map(list -> ClassList.read(console, list)).orElse(ClassList.NONE),
+                reference);
         List<Submission> students = reader.students(folders);
         Optional<Submission> solution = reference.map(reader::reference);
         Scenario scenario = students.get(0).draft().compile().orElseThrow();

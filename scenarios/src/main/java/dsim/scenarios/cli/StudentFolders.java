@@ -16,11 +16,12 @@ import dsim.scenarios.grade.StudentFiles;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.yaml.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,8 +33,9 @@ final class StudentFolders {
     private final Overrides overrides;
     private final ClassList list;
     private final ScenarioSource source;
+    private final StudentGroups groups;
 
-    StudentFolders(Console console, String file, Overrides overrides, ClassList list) {
+    StudentFolders(Console console, String file, Overrides overrides, ClassList list, Optional<Path> reference) {
         if (!Files.isRegularFile(console.directory().resolve(file))) {
             throw new UsageException(
                     "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");
@@ -43,6 +45,7 @@ final class StudentFolders {
         this.overrides = overrides;
         this.list = list;
         this.source = new ScenarioSource(console);
+        this.groups = new StudentGroups(console.directory(), file, reference);
     }
 
     /** A student has the name of the folder; where two have the same, all have its path. */
@@ -57,6 +60,10 @@ final class StudentFolders {
         Set<String> unknown = list.without(Lists.transform(students, Submission::student));
         if (!unknown.isEmpty()) {
             console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
+        }
+        if (list.values().isEmpty() && !list.cells().isEmpty()) {
+            console.report("the class list changes no value of the scenario, so only checkers see its cells."
+                    + " A value is a cell PATH=VALUE, or one in a column such as nodes.p.python");
         }
         return students;
     }
@@ -102,13 +109,14 @@ final class StudentFolders {
         if (!Files.exists(console.directory().resolve(folder))) {
             throw new UsageException("no such folder: '" + folder + "'");
         }
-        Overrides own = overrides;
-        for (String value : list.of(student)) {
-            own = own.withSet(value);
-        }
+        Overrides own = overridesOf(student);
         StudentFiles loader = new StudentFiles(console.directory(), folder);
-        ParseResult reading = new ScenarioReader(console.algorithms())
-                .read(file, loader, own, tree -> ProgramPaths.withFolder(tree, folder));
+        ScenarioReader reader = new ScenarioReader(console.algorithms());
+        Set<String> ofStudent = new HashSet<>();
+        ParseResult reading = reader.read(file, loader, own, tree -> {
+            ofStudent.addAll(groups.among(ProgramPaths.foldersOfGroups(tree), () -> runsAlone(reader, own)));
+            return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
+        });
         if (reading.scenario().isEmpty() && !list.of(student).isEmpty()) {
             console.report("with the values that the class list gives " + student + ":");
         }
@@ -121,9 +129,22 @@ final class StudentFolders {
         ImmutableSet<String> teachers = scenario.groups().stream()
                 .filter(Group::runsPrograms)
                 .map(Group::name)
-                .filter(group -> !(draft.get("nodes", group, "folder").orElseThrow() instanceof Tree.Leaf leaf
-                        && leaf.text().equals(folder)))
+                .filter(group -> !ofStudent.contains(group))
                 .collect(ImmutableSet.toImmutableSet());
         return new Submission(student, folder, draft, teachers, loader.lack());
+    }
+
+    private Overrides overridesOf(String student) {
+        Overrides own = overrides;
+        for (String value : list.of(student)) {
+            own = own.withSet(value);
+        }
+        return own;
+    }
+
+    private boolean runsAlone(ScenarioReader reader, Overrides own) {
+        StudentFiles files = new StudentFiles(console.directory(), ".");
+        return reader.read(file, files, own).scenario().isPresent()
+                && files.lack().isEmpty();
     }
 }

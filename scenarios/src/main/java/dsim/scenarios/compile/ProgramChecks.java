@@ -1,7 +1,9 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
@@ -45,10 +47,14 @@ final class ProgramChecks {
             ProgramPaths.CHECKER,
             ValueTypes.maybe(ValueTypes.TEXT),
             "Python file with a function check(run), from the scenario file");
+    private static final Parameter<Optional<Tree>> CELLS = Parameter.of(
+            ProgramPaths.CELLS,
+            ValueTypes.maybe(new OpenType("object")),
+            "texts by name for the checker; 'grade' adds those of the class list");
 
     static final ValueType<Check<?>> OF_LINES = RecordType.checked(
             "a condition such as {prints: Victory}",
-            Parameters.of(PRINTS, NEVER, NODE, EACH, TIMES, CHECKER),
+            Parameters.of(PRINTS, NEVER, NODE, EACH, TIMES, CHECKER, CELLS),
             ProgramChecks::check);
 
     private static final ImmutableSet<String> TRUE_AT_FIRST =
@@ -67,8 +73,12 @@ final class ProgramChecks {
         } else if ((nodes.isEmpty() ? scope.algorithms() : scope.algorithmsOf(nodes))
                 .stream().noneMatch(ProgramFormat::isProgram)) {
             return scope.refuse(mapping.place(), "only programs print, and none of these nodes has 'python' or 'java'");
+        } else if (values.get(CELLS).isPresent() && values.get(CHECKER).isEmpty()) {
+            return scope.refuse(mapping.keyPlace(CELLS.name()), "'cells' belongs to 'checker'");
         }
-        return values.get(CHECKER).isPresent() ? checker(mapping, scope) : prints(values, nodes, mapping, scope);
+        return values.get(CHECKER).isPresent()
+                ? checker(values, mapping, scope)
+                : prints(values, nodes, mapping, scope);
     }
 
     private static Optional<Check<?>> prints(
@@ -92,10 +102,20 @@ final class ProgramChecks {
                 new Prints(pattern, who, nodes, values.get(TIMES).orElse(1)).definition()));
     }
 
-    private static Optional<Check<?>> checker(Tree.Mapping mapping, Scope scope) {
-        if (mapping.entries().size() > 1) {
-            return scope.refuse(mapping.place(), "'checker' has no other keys: it sees the lines of all nodes");
+    private static Optional<Check<?>> checker(Values values, Tree.Mapping mapping, Scope scope) {
+        if (Stream.of(NODE, EACH, TIMES)
+                .anyMatch(key -> mapping.value(key.name()).isPresent())) {
+            return scope.refuse(
+                    mapping.place(), "'checker' has no other key than 'cells': it sees the lines of all nodes");
         }
+        Tree given = values.get(CELLS).orElseGet(() -> new Tree.Mapping(mapping.place()));
+        if (!(given instanceof Tree.Mapping cells)
+                || !cells.entries().keySet().stream()
+                        .allMatch(name -> cells.text(name).isPresent())) {
+            return scope.refuse(given.place(), "expected texts by name, such as {height: 170}");
+        }
+        ImmutableMap<String, String> texts =
+                Maps.toMap(cells.entries().keySet(), name -> cells.text(name).orElseThrow());
         String path = ProgramPaths.rebase(mapping, CHECKER.name());
         try {
             scope.files().read(path);
@@ -106,7 +126,7 @@ final class ProgramChecks {
         return scope.files()
                 .locate(ScenarioTree.beside(path, "."))
                 .map(folder -> new Check<>(
-                        ProgramAlgorithm.ALGORITHM, new Checker<ProgramSettings>(folder, file).definition()));
+                        ProgramAlgorithm.ALGORITHM, new Checker<ProgramSettings>(folder, file, texts).definition()));
     }
 
     /** Why a check cannot be expected in this way, if so. */

@@ -1,18 +1,25 @@
 package dsim.scenarios.compile;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The values of a scenario that say where code is: the folders of groups, and the files of checkers. */
 public final class ProgramPaths {
 
     static final String FOLDER = "folder";
     static final String CHECKER = "checker";
+    static final String CELLS = "cells";
 
     /** A key of a mapping that has a path, or would have one by default. */
     private record Place(Tree.Mapping mapping, String key) {
@@ -29,15 +36,21 @@ public final class ProgramPaths {
 
     private ProgramPaths() {}
 
-    private static List<Place> folders(Tree.Mapping scenario) {
-        return scenario.mappingsIn("nodes").values().stream()
-                .filter(group -> ProgramFormat.languageOf(group).isPresent())
-                .map(group -> new Place(group, FOLDER))
-                .toList();
+    private static Map<String, Tree.Mapping> groups(Tree.Mapping scenario) {
+        return Maps.filterValues(
+                scenario.mappingsIn("nodes"),
+                group -> ProgramFormat.languageOf(group).isPresent());
     }
 
     private static List<Place> all(Tree.Mapping scenario) {
-        List<Place> places = new ArrayList<>(folders(scenario));
+        return Stream.concat(
+                        groups(scenario).values().stream().map(group -> new Place(group, FOLDER)),
+                        checkers(scenario).stream())
+                .toList();
+    }
+
+    private static List<Place> checkers(Tree.Mapping scenario) {
+        List<Place> places = new ArrayList<>();
         for (Tree.Mapping expectation : scenario.mappingsIn("expect").values()) {
             if (expectation.value("finally").orElse(null) instanceof Tree.Mapping check
                     && check.value(CHECKER).isPresent()) {
@@ -83,13 +96,31 @@ public final class ProgramPaths {
         return scenario;
     }
 
-    /** Gives a folder to the groups of programs that name none; if each of them names one, to all. */
-    public static Tree.Mapping withFolder(Tree.Mapping scenario, String folder) {
-        List<Place> all = folders(scenario);
-        List<Place> unnamed = all.stream()
-                .filter(place -> place.mapping.value(FOLDER).isEmpty())
-                .toList();
-        (unnamed.isEmpty() ? all : unnamed).forEach(place -> place.set(folder));
+    /** The folder that each group of programs names, relative to the loader. */
+    public static ImmutableMap<String, Optional<String>> foldersOfGroups(Tree.Mapping scenario) {
+        return ImmutableMap.copyOf(Maps.transformValues(
+                groups(scenario.copy()), group -> group.text(FOLDER).map(any -> rebase(group, FOLDER))));
+    }
+
+    /** Gives a folder to some groups. */
+    public static Tree.Mapping withFolder(Tree.Mapping scenario, Set<String> groups, String folder) {
+        Maps.filterKeys(groups(scenario), groups::contains)
+                .values()
+                .forEach(group -> new Place(group, FOLDER).set(folder));
+        return scenario;
+    }
+
+    /** Adds to the cells that each checker gets. */
+    public static Tree.Mapping withCells(Tree.Mapping scenario, Map<String, String> cells) {
+        for (Place checker : checkers(scenario)) {
+            Tree.Mapping check = checker.mapping;
+            if (!cells.isEmpty() && check.value(CELLS).isEmpty()) {
+                check.put(CELLS, check.place(), new Tree.Mapping(check.place()));
+            }
+            if (check.value(CELLS).orElse(null) instanceof Tree.Mapping given) {
+                cells.forEach((name, text) -> new Place(given, name).set(text));
+            }
+        }
         return scenario;
     }
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.program;
 
+import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
@@ -17,8 +18,10 @@ import java.util.function.BiFunction;
  *
  * @param folder the absolute path of the directory that has the file
  * @param file the name of the file
+ * @param cells texts that the scenario gives it
  */
-public record Checker<C>(String folder, String file) implements BiFunction<Deployment<C>, SharedAggregates, Condition> {
+public record Checker<C>(String folder, String file, ImmutableMap<String, String> cells)
+        implements BiFunction<Deployment<C>, SharedAggregates, Condition> {
 
     public static final String DOC = "the function check(run) of a Python file returns";
 

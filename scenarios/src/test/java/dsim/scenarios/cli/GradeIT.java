@@ -131,6 +131,25 @@ class GradeIT {
     }
 
     @Test
+    void neverRunsAStudentsFileInPlaceOfTheTeachers() throws IOException {
+        String groups = "nodes: {desk: {python: desk.py, folder: .},"
+                + " p: {python: ask.py, folder: reference, start: {at: 1s}, writes: whole}}";
+        lab.write("s.yaml", READY + groups);
+        lab.write("desk.py", DESK);
+        lab.write("reference/ask.py", ASK);
+        lab.write("kim/desk.py", "print('ready')");
+        lab.write("kim/ask.py", "pass");
+        String grade = "grade s.yaml kim --seeds 1";
+
+        lab.dsim(grade + " --reference reference").assertSays(1, "kim FAILED");
+        lab.dsim(grade).assertSays(2, "does not show which programs are the student's");
+        lab.write("s.yaml", READY + groups.replace(", folder: .", ""));
+        lab.dsim(grade).assertSays(2, "desk has no folder, p has the folder 'reference'");
+        lab.write("s.yaml", READY + groups.replace("reference", "."));
+        lab.dsim(grade).assertSays(2, "does not show which programs are the student's");
+    }
+
+    @Test
     void findsTheClassInAFolderAndLinksItsPages() throws IOException {
         lab.write("s.yaml", READY + "nodes: {p: {python: a.py}}");
         lab.write("all/ada #1/a.py", "print('ready')");

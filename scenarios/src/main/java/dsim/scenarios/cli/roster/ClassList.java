@@ -3,10 +3,14 @@ package dsim.scenarios.cli.roster;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Table;
+import com.google.common.collect.TreeBasedTable;
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
@@ -24,18 +28,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A table with a row for each student: the name of the folder, and any cells of the form {@code PATH=VALUE}. The name is in the
- * column {@code folder} or {@code student}, or else in the first. Other cells are for the teacher.
+ * A table with a row for each student. The name of the folder is in the column {@code folder} or {@code student}, or else in the
+ * first. A value is a cell of the form {@code PATH=VALUE}, or one in a column that a path names.
  *
  * @param values the overrides of each student
+ * @param cells the other cells of each student, by the name of their column, or else by its number
  */
-public record ClassList(ImmutableListMultimap<String, String> values) {
+public record ClassList(ImmutableListMultimap<String, String> values, ImmutableTable<String, String, String> cells) {
 
-    public static final ClassList NONE = new ClassList(ImmutableListMultimap.of());
+    public static final ClassList NONE = new ClassList(ImmutableListMultimap.of(), ImmutableTable.of());
 
     private static final int MEBIBYTES = 16;
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
     private static final Pattern VALUE = Pattern.compile("[a-z][\\w.\\[\\]-]*=");
+    private static final Pattern PATH =
+            Pattern.compile("(?:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
+
+    /** A separator comes before a value or the name of a column, or else after that of the first column. */
+    private static final Pattern SEPARATOR = Pattern.compile("(?mi)^(?!#)(?:.*?([,;\t])[ \"]*(?:folder|student|" + VALUE
+            + "|" + PATH + ")|[ \"]*(?:folder|student)[ \"]*([,;\t]))");
 
     /**
      * Reads a file.
@@ -50,62 +61,78 @@ public record ClassList(ImmutableListMultimap<String, String> values) {
         }
     }
 
-    /** The separator is the one before the first value or name of a column. Unlike in other tables, {@code %} and {@code #} within a row are text. */
+    /** Unlike in other tables, {@code %} and {@code #} within a row are text. */
     static ClassList parse(String text) {
-        Matcher first = Pattern.compile("(?mi)^(?!#).*?([,;\t])[ \"]*(?:folder|student|" + VALUE + ")")
-                .matcher(text);
+        Matcher first = SEPARATOR.matcher(text);
         CsvReader.CsvReaderBuilder reader = CsvReader.builder()
-                .fieldSeparator(first.find() ? first.group(1).charAt(0) : ',')
+                .fieldSeparator(first.find() ? text.charAt(Math.max(first.start(1), first.start(2))) : ',')
                 .commentStrategy(CommentStrategy.SKIP)
                 .trimWhitespacesAroundQuotes(true)
                 .allowUnclosedQuote(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE);
-        ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
-        List<String> header = List.of();
-        int line = 0;
+        Rows rows = new Rows();
         try {
-            for (CsvRecord record : reader.ofCsvRecord(text.replaceFirst("^sep=.", ""))) {
-                List<String> row = Lists.transform(record.getFields(), String::strip);
-                if (line == 0 && row.stream().anyMatch(FOLDER.asMatchPredicate())) {
-                    header = row;
-                }
-                line = (int) record.getStartingLineNumber();
-                String folder = row.get(Math.min(row.size() - 1, folderColumn(header)));
-                if (folder.contains("=")) {
-                    throw new TableException(line, "expected the student's folder, a comma, and then PATH=VALUE");
-                }
-                values.putAll(composed(folder), valuesIn(row, row.size() == header.size(), line));
-            }
+            reader.ofCsvRecord(text.replaceFirst("^sep=.", "")).forEach(rows::add);
         } catch (CsvParseException e) {
-            throw new TableException(line + 1, "a cell that begins with a quote has to end with one");
+            throw new TableException(rows.line + 1, "a cell that begins with a quote has to end with one");
         }
-        return new ClassList(values.build());
+        return new ClassList(rows.values.build(), ImmutableTable.copyOf(rows.cells));
     }
 
-    private static int folderColumn(List<String> header) {
-        int named = Iterables.indexOf(header, name -> Ascii.equalsIgnoreCase(name, "folder"));
-        return named >= 0
-                ? named
-                : Math.max(
-                        0,
-                        Iterables.indexOf(header, name -> FOLDER.matcher(name).matches()));
-    }
+    /** The rows that have been read. */
+    private static final class Rows {
 
-    /** Unless the row fits the header, a cell after a value may be the rest of that. */
-    private static List<String> valuesIn(List<String> row, boolean fitsHeader, int line) {
-        List<String> cells = row.stream()
-                .dropWhile(cell -> !cell.contains("="))
-                .filter(cell -> fitsHeader ? cell.contains("=") : !cell.isEmpty())
-                .toList();
-        for (String cell : cells) {
-            if (!VALUE.matcher(cell).lookingAt()) {
-                throw new TableException(
-                        line,
-                        Cells.shown(cell) + " is no PATH=VALUE; a value with a comma needs quotes around its cell");
+        private final ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
+        private final Table<String, String, String> cells = TreeBasedTable.create();
+        private List<String> header = List.of();
+        private int line;
+
+        void add(CsvRecord record) {
+            List<String> row = Lists.transform(record.getFields(), String::strip);
+            boolean isFirst = line == 0;
+            line = (int) record.getStartingLineNumber();
+            if (isFirst && row.stream().anyMatch(FOLDER.asMatchPredicate().or(PATH.asMatchPredicate()))) {
+                header = row;
+                return;
+            }
+            int folderColumn = Math.min(row.size() - 1, folderColumn());
+            String student = composed(row.get(folderColumn));
+            if (student.contains("=")) {
+                throw new TableException(line, "expected the student's folder, a comma, and then PATH=VALUE");
+            }
+            boolean hasValue = false;
+            for (int i = 0; i < row.size(); i++) {
+                String cell = row.get(i);
+                String column = Iterables.get(header, i, "");
+                if (i == folderColumn || cell.isEmpty()) {
+                    continue;
+                }
+                if (PATH.matcher(column).matches()) {
+                    values.put(student, cell.startsWith(column + "=") ? cell : column + "=" + cell);
+                    hasValue = true;
+                } else if (VALUE.matcher(cell).lookingAt()) {
+                    values.put(student, cell);
+                    hasValue = true;
+                } else if (cell.contains("=") || hasValue && row.size() != header.size() && !isNamed(row)) {
+                    throw new TableException(
+                            line,
+                            Cells.shown(cell) + " is no PATH=VALUE; a value with a comma needs quotes around its cell");
+                } else {
+                    cells.put(student, column.isEmpty() ? String.valueOf(i + 1) : column, cell);
+                }
             }
         }
-        return cells;
+
+        /** Spreadsheets may leave out the empty cells at the end of a row. */
+        private boolean isNamed(List<String> row) {
+            return row.size() < header.size() && header.stream().anyMatch(PATH.asMatchPredicate());
+        }
+
+        private int folderColumn() {
+            int named = Iterables.indexOf(header, name -> Ascii.equalsIgnoreCase(name, "folder"));
+            return named >= 0 ? named : Math.max(0, Iterables.indexOf(header, FOLDER.asMatchPredicate()::test));
+        }
     }
 
     /** The overrides of a student; none if the list has no such row. */
@@ -113,9 +140,16 @@ public record ClassList(ImmutableListMultimap<String, String> values) {
         return values.get(composed(student));
     }
 
-    /** The students with overrides who are not among these. */
+    /** The other cells of a student. */
+    public ImmutableMap<String, String> cellsOf(String student) {
+        return cells.row(composed(student));
+    }
+
+    /** The students of the list who are not among these. */
     public Set<String> without(List<String> students) {
-        return Sets.difference(values.keySet(), ImmutableSet.copyOf(Lists.transform(students, ClassList::composed)));
+        return Sets.difference(
+                Sets.union(values.keySet(), cells.rowKeySet()),
+                ImmutableSet.copyOf(Lists.transform(students, ClassList::composed)));
     }
 
     /** File systems and editors differ in how they encode accents. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
 import dsim.reports.table.TableException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,20 @@ class ClassListTest {
         assertEquals(
                 ImmutableListMultimap.of("kim", "a.b=x {n%5} #1", "kim", "c[0]=[1, 2; 3]", "max", "d="),
                 ClassList.parse(text.replace("|", separator)).values());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", ";", "\t"})
+    void readsValuesBelowAPathAndKeepsOtherCells(String separator) {
+        ClassList list =
+                ClassList.parse("name|nodes.p.python|height|mail\nkim|a.py --port=1|170\nlee||2812|l@example.org\n"
+                        .replace("|", separator));
+        ClassList plain = ClassList.parse("folder|height\nkim|170\n".replace("|", separator));
+
+        assertEquals(ImmutableListMultimap.of("kim", "nodes.p.python=a.py --port=1"), list.values());
+        assertEquals(ImmutableMap.of("height", "170"), list.cellsOf("kim"));
+        assertEquals(ImmutableMap.of("height", "2812", "mail", "l@example.org"), list.cellsOf("lee"));
+        assertEquals(ImmutableMap.of("height", "170"), plain.cellsOf("kim"));
     }
 
     @Test
