@@ -9,6 +9,7 @@ import dsim.random.Seed;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.console.StatusLine;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.Jobs;
@@ -107,16 +108,19 @@ final class ExploreCommand implements Callable<Integer> {
             Exploration exploration = new Exploration(reading, bounds);
             Search.Result result = search(exploration, scenario, interruption);
             Optional<FailureFiles.Written> failure = result.found()
-                    .map(found -> failures.write(
-                            console,
-                            Shrinker.explicit(found.draft(), found.seed(), "explore"),
-                            "explore-" + scenario.name(),
-                            interruption));
+                    .map(found -> Shrinker.explicit(found.draft(), found.seed(), "explore"))
+                    .map(first -> failures.keep(
+                                    console,
+                                    new Stages(console, interruption),
+                                    "explore-" + scenario.name(),
+                                    first.draft(),
+                                    first.failure())
+                            .shrink(() -> first, interruption));
             Document document = new ExplorationReport(exploration, result)
                     .document(
                             failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
                             interruption.isWanted())
-                    .withNext(failure.map(FailureFiles.Written::next).stream().toList());
+                    .withNext(failure.map(FailureFiles.Written::next).orElse(ImmutableList.of()));
             files.print(console, document);
             files.write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());

@@ -7,7 +7,7 @@ import dsim.document.Section;
 import dsim.reports.print.HtmlPrinter;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
-import dsim.scenarios.cli.console.StatusLine;
+import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
@@ -15,20 +15,22 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.hunt.FailureReport;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.hunt.Shrinker.Failing;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shrinks the failure that a search has found and writes its files, with the options for both. */
 final class FailureFiles {
 
-    /** What a report says about the files, and the command that reproduces the failure. */
-    record Written(ImmutableList<Section> sections, Command next) {}
+    /** What a report says about the files, and the commands that reproduce the failure. */
+    record Written(ImmutableList<Section> sections, ImmutableList<Command> next) {}
 
     @Option(names = "--no-shrink", description = "Does not shrink the failing scenario.")
     private boolean noShrink;
@@ -41,40 +43,108 @@ final class FailureFiles {
         live.check(console, reading);
     }
 
-    /** Writes {@code NAME.yaml}, {@code NAME.html} and, if there is a passing neighbour, {@code NAME-passes.yaml}. */
-    Written write(Console console, Failing first, String name, Interruption interruption) {
-        Failing smallest = noShrink ? first : shrink(console, first, interruption);
-        ResultFile.at(console, Path.of(name + ".yaml")).write(smallest.draft().text());
-        Optional<String> neighbour = noShrink ? Optional.empty() : neighbour(console, smallest, name + "-passes.yaml");
-        writePage(console, name);
-        return new Written(
-                FailureReport.sections(smallest, name + ".yaml", neighbour),
-                console.call().with("run", name + ".yaml", "--narrate"));
+    /**
+     * Writes {@code NAME.yaml} at once.
+     *
+     * @param draft of a scenario that fails by itself
+     */
+    Found keep(Console console, Stages stages, String name, ScenarioDraft draft, Failure failure) {
+        Found found = new Found(console, stages, name, draft, failure);
+        found.file.write(draft.text());
+        return found;
     }
 
-    private Failing shrink(Console console, Failing first, Interruption interruption) {
-        try (StatusLine line = new StatusLine(console, Duration.ofMillis(250))) {
-            return Shrinker.shrink(first, interruption, interruption::isWanted, size -> {
-                if (console.isWatched() && line.isDue()) {
-                    line.show("shrinking seed " + first.result().scenario().seed() + ": " + size);
+    /** A failing scenario, whose file has the smallest version so far. */
+    final class Found implements Shrinker.Listener {
+
+        private final Console console;
+        private final Stages stages;
+        private final String name;
+        private final ResultFile file;
+        private ScenarioDraft draft;
+        private Failure failure;
+        private Optional<Failing> smallest = Optional.empty();
+        private boolean isFinal;
+        private volatile String size = "first runs";
+
+        private Found(Console console, Stages stages, String name, ScenarioDraft draft, Failure failure) {
+            this.console = console;
+            this.stages = stages;
+            this.name = name;
+            this.file = ResultFile.at(console, Path.of(name + ".yaml"));
+            this.draft = draft;
+            this.failure = failure;
+        }
+
+        @Override
+        public void onProgress(String now) {
+            size = now;
+        }
+
+        @Override
+        public synchronized void onSmaller(Failing smaller) {
+            if (!isFinal) {
+                file.update(smaller.draft().text());
+                draft = smaller.draft();
+                failure = smaller.failure();
+                smallest = Optional.of(smaller);
+            }
+        }
+
+        /** A stage that Ctrl-C has left behind must not change the file after this. */
+        private synchronized Optional<Failing> finish() {
+            isFinal = true;
+            return smallest;
+        }
+
+        /**
+         * Shrinks it, and writes {@code NAME.html} and, if there is a passing neighbour, {@code NAME-passes.yaml}. After Ctrl-C, it
+         * leaves out what takes too long.
+         *
+         * @param firstRun runs the scenario as it was found
+         */
+        Written shrink(Supplier<Failing> firstRun, Interruption interruption) {
+            stages.run(() -> (noShrink ? "repeating " : "shrinking ") + file + ": " + size, () -> {
+                Failing first = firstRun.get();
+                onSmaller(first);
+                if (!noShrink) {
+                    Shrinker.shrink(first, interruption, interruption::isWanted, this);
                 }
             });
+            return new Written(
+                    finish().flatMap(this::complete)
+                            .orElseGet(() -> FailureReport.brief(draft, failure, file.toString())),
+                    ImmutableList.of(console.call().with("run", file.toString(), "--narrate")));
         }
-    }
 
-    private static Optional<String> neighbour(Console console, Failing smallest, String file) {
-        Optional<ScenarioDraft> neighbour = Shrinker.passingNeighbour(smallest);
-        neighbour.ifPresent(passing -> ResultFile.at(console, Path.of(file)).write(passing.text()));
-        return neighbour.map(passing -> file);
-    }
+        private Optional<ImmutableList<Section>> complete(Failing failing) {
+            Optional<String> neighbour = noShrink
+                    ? Optional.empty()
+                    : reporting(() -> Shrinker.passingNeighbour(failing))
+                            .flatMap(Function.identity())
+                            .map(passing -> write(name + "-passes.yaml", passing.text()));
+            return reporting(this::page)
+                    .map(page -> write(name + ".html", page))
+                    .flatMap(page -> reporting(() -> FailureReport.sections(failing, file.toString(), neighbour)));
+        }
 
-    /** Writes the HTML report of the scenario that has been written. */
-    private void writePage(Console console, String name) {
-        ParseResult reading = new ScenarioSource(console).read(name + ".yaml", Overrides.none());
-        Document page = DrawnRun.of(reading.orThrow())
-                .report()
-                .next(console.call().with("run", name + ".yaml"))
-                .document();
-        ResultFile.at(console, Path.of(name + ".html")).write(HtmlPrinter.print(page, live.program(console, reading)));
+        private <T> Optional<T> reporting(Supplier<T> stage) {
+            return stages.call(() -> "writing the report of " + file, stage);
+        }
+
+        private String write(String path, String content) {
+            ResultFile.at(console, Path.of(path)).write(content);
+            return path;
+        }
+
+        /** The HTML report of the scenario that has been written. */
+        private String page() {
+            ParseResult reading = new ScenarioSource(console).read(file.toString(), Overrides.none());
+            Document page = DrawnRun.of(reading.orThrow())
+                    .report()
+                    .next(console.call().with("run", file.toString()))
+                    .document();
+            return HtmlPrinter.print(page, live.program(console, reading));
+        }
     }
 }

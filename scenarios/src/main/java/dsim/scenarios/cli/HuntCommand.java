@@ -6,6 +6,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
+import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
@@ -17,6 +18,7 @@ import dsim.scenarios.hunt.FaultWindow;
 import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
 import dsim.scenarios.hunt.Repetition;
+import dsim.scenarios.hunt.SeedSearch;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,49 +86,66 @@ final class HuntCommand implements Callable<Integer> {
         ScenarioDraft draft = search.draft(reading);
         Hunt hunt = new Hunt(
                 draft.compile().orElseThrow(),
-                reading.definition().orElseThrow(),
+                reading.orThrow().hasPrograms()
+                        ? draft.text()
+                        : reading.definition().orElseThrow(),
                 range.firstSeed(),
                 range.seeds(),
                 seeds.isEmpty() && time.isEmpty(),
                 search.varies() && reading.orThrow().hasPrograms());
         Optional<Duration> atMost = time.map(text -> OptionValues.duration("--for", text));
         try (Interruption interruption = new Interruption(console)) {
-            Hunt.Result result;
+            Stages stages = new Stages(console, interruption);
+            SeedSearch seedSearch = new SeedSearch(hunt);
             try (RunExecutor runs = options.executor().open(console, hunt.scenario(), interruption);
-                    Percent progress = new Percent(console, "seeds", range.seeds())) {
+                    Percent tenths = new Percent(console, "seeds", range.seeds())) {
                 long begun = console.clock().read();
                 BooleanSupplier isOver = () -> interruption.isWanted()
                         || atMost.filter(limit -> console.clock().read() - begun > limit.toNanos())
                                 .isPresent();
-                result = hunt.run(runs, isOver, progress::step);
+                stages.run(
+                        seedSearch::status,
+                        () -> seedSearch.run(runs, isOver, console.isWatched() ? () -> {} : tenths::step));
             }
-            Optional<String> difference = Repetition.difference(result, interruption);
-            Optional<String> miss = result.failures().isEmpty() && !interruption.isWanted()
-                    ? FaultWindow.miss(hunt.scenario(), interruption)
-                    : Optional.empty();
-            Optional<FailureFiles.Written> failure = result.firstFailing()
-                    .filter(seed -> difference.isEmpty())
-                    .map(seed -> failures.write(
-                            console,
-                            Shrinker.explicit(draft, hunt.scenarioOf(seed), "hunt"),
-                            "hunt-" + hunt.scenario().name() + "-" + seed,
-                            interruption))
-                    .or(() -> result.firstOpen()
-                            .filter(seed -> result.failures().isEmpty() && !interruption.isWanted())
-                            .map(seed -> writeOpen(draft, hunt.scenarioOf(seed))));
-            Document document = new HuntReport(
-                            result,
-                            Stream.of(difference, miss, shortLatency(draft, result))
-                                    .flatMap(Optional::stream)
-                                    .collect(ImmutableList.toImmutableList()))
-                    .document(
-                            failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
-                            interruption.isWanted())
-                    .withNext(failure.map(FailureFiles.Written::next).stream().toList());
+            Document document = report(seedSearch, draft, stages, interruption);
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
+    }
+
+    /** Writes the first failing or open scenario, and makes the further runs that the report needs. */
+    private Document report(SeedSearch seedSearch, ScenarioDraft draft, Stages stages, Interruption interruption) {
+        Hunt.Result result = seedSearch.result();
+        Scenario scenario = result.hunt().scenario();
+        Optional<Scenario> failing = result.firstFailing().map(seedSearch::scenarioOf);
+        Optional<FailureFiles.Found> found = failing.map(first -> failures.keep(
+                console,
+                stages,
+                "hunt-" + scenario.name() + "-" + first.seed(),
+                Shrinker.found(draft, first, "hunt"),
+                result.failures().values().asList().get(0)));
+        Optional<String> difference = stages.call(
+                        () -> "repeating seeds", () -> Repetition.difference(seedSearch, interruption))
+                .flatMap(Function.identity());
+        boolean isClean = failing.isEmpty() && !interruption.isWanted();
+        Optional<String> miss = isClean
+                ? stages.call(() -> "checking the window of the faults", () -> FaultWindow.miss(scenario, interruption))
+                        .flatMap(Function.identity())
+                : Optional.empty();
+        FailureFiles.Written written = found.filter(any -> difference.isEmpty())
+                .map(kept -> kept.shrink(() -> Shrinker.explicit(draft, failing.orElseThrow(), "hunt"), interruption))
+                .or(() -> result.firstOpen()
+                        .filter(seed -> isClean)
+                        .map(seed -> writeOpen(draft, seedSearch.scenarioOf(seed))))
+                .orElse(new FailureFiles.Written(ImmutableList.of(), ImmutableList.of()));
+        return new HuntReport(
+                        result,
+                        Stream.of(difference, miss, shortLatency(draft, result))
+                                .flatMap(Optional::stream)
+                                .collect(ImmutableList.toImmutableList()))
+                .document(written.sections(), interruption.isWanted())
+                .withNext(written.next());
     }
 
     /** A warning if a hunt among programs has found nothing on the default network. */
@@ -147,6 +167,7 @@ final class HuntCommand implements Callable<Integer> {
         String question = "Why is this run open? Found by hunt in " + open.name() + ".";
         ResultFile.at(console, Path.of(file))
                 .write(Shrinker.listed(draft, open, question).text());
-        return new FailureFiles.Written(ImmutableList.of(), console.call().with("run", file, "--narrate"));
+        return new FailureFiles.Written(
+                ImmutableList.of(), ImmutableList.of(console.call().with("run", file, "--narrate")));
     }
 }

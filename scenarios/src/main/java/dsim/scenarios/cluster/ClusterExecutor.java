@@ -51,8 +51,8 @@ public final class ClusterExecutor implements RunExecutor {
 
     @Override
     public <R extends Serializable> ImmutableList<R> run(
-            Scenario scenario, String definition, ImmutableList<Seed> seeds, Extract<R> extract) {
-        RunBatch<R> batch = RunBatch.of(scenario, definition, seeds, extract);
+            Scenario scenario, String definition, ImmutableList<Seed> seeds, Trial<R> trial) {
+        RunBatch<R> batch = RunBatch.of(scenario, definition, seeds, trial);
         try {
             ImmutableList<R> extracts = batch.extracts(cluster.execute(batch));
             finished.addAndGet(extracts.size());

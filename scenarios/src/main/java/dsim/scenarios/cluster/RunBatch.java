@@ -7,7 +7,7 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.study.LocalExecutor;
-import dsim.scenarios.study.RunExecutor.Extract;
+import dsim.scenarios.study.RunExecutor.Trial;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param end the virtual time at which the runs stop, which may differ from that of the definition; empty if there is none
  */
 record RunBatch<R extends Serializable>(
-        String name, String definition, ImmutableList<Duration> end, ImmutableList<Seed> seeds, Extract<R> extract)
+        String name, String definition, ImmutableList<Duration> end, ImmutableList<Seed> seeds, Trial<R> trial)
         implements Cluster.Task {
 
     /**
@@ -37,13 +37,13 @@ record RunBatch<R extends Serializable>(
     private record Result<R extends Serializable>(ImmutableList<R> extracts, String error) implements Serializable {}
 
     static <R extends Serializable> RunBatch<R> of(
-            Scenario scenario, String definition, ImmutableList<Seed> seeds, Extract<R> extract) {
+            Scenario scenario, String definition, ImmutableList<Seed> seeds, Trial<R> trial) {
         return new RunBatch<>(
                 scenario.name(),
                 definition,
                 scenario.stop().at().stream().collect(ImmutableList.toImmutableList()),
                 seeds,
-                extract);
+                trial);
     }
 
     @Override
@@ -64,7 +64,7 @@ record RunBatch<R extends Serializable>(
                 .findFirst()
                 .map(defined::until)
                 .orElse(defined);
-        return new LocalExecutor(1, event -> {}).run(scenario, definition, seeds, extract);
+        return new LocalExecutor(1, event -> {}).run(scenario, definition, seeds, trial);
     }
 
     private static byte[] bytes(Result<?> result) {

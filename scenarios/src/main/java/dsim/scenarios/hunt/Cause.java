@@ -11,6 +11,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Prints;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.study.RunExecutor;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceSink;
@@ -114,6 +115,7 @@ final class Cause {
         return failed.computeIfAbsent(
                 calm.text(),
                 text -> Shrinker.tried(calm, scenario -> ScenarioRun.evaluate(scenario, events))
+                        .flatMap(RunExecutor::complete)
                         .map(result -> result.verdicts().stream()
                                 .filter(verdict -> !verdict.holds())
                                 .map(Verdict::name)

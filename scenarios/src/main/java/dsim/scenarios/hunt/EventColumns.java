@@ -1,10 +1,12 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.reports.print.PlainText;
+import dsim.scenarios.hunt.QuotedOperations.Row;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * The events that led to a failure: a line for each, a column for each node. Of events that repeat, such as heartbeats, only those
- * next to the last change are shown, so that the rare ones have room.
+ * next to the last change are shown, so that the rare ones have room. What the failure quotes is always shown, in lines of its own.
  */
 final class EventColumns implements TraceSink {
 
@@ -138,10 +140,13 @@ final class EventColumns implements TraceSink {
                 .min()
                 .orElse(0);
         EventColumns columns = new EventColumns(disturbedAt, changedAt, failure);
-        ScenarioRun.of(result.scenario(), columns);
-        return columns.lines(verdicts.stream()
-                .flatMap(verdict -> Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()))
-                .collect(ImmutableSet.toImmutableSet()));
+        QuotedOperations quoted = new QuotedOperations(failure);
+        ScenarioRun.of(result.scenario(), columns, quoted);
+        return columns.lines(
+                quoted.rows(result.ledger()),
+                verdicts.stream()
+                        .flatMap(verdict -> Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()))
+                        .collect(ImmutableSet.toImmutableSet()));
     }
 
     @Override
@@ -198,7 +203,7 @@ final class EventColumns implements TraceSink {
     }
 
     /** The most important events, in the order in which they happened. */
-    private ImmutableList<Line> chosen(ImmutableList<Address> nodes) {
+    private ImmutableList<Line> chosen(ImmutableList<Address> nodes, int most) {
         List<Ranked> ranked = new ArrayList<>();
         lines.forEach((kind, same) -> {
             if (nodes.contains(kind.node())) {
@@ -217,7 +222,7 @@ final class EventColumns implements TraceSink {
                 .map(Ranked::line)
                 .flatMap(line -> Stream.concat(Stream.of(line), line.cause().stream()))
                 .distinct()
-                .limit(LINES_MAX)
+                .limit(most)
                 .sorted(Comparator.comparingLong(Line::index))
                 .collect(ImmutableList.toImmutableList());
     }
@@ -240,7 +245,7 @@ final class EventColumns implements TraceSink {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    private ImmutableList<String> lines(Set<Address> involved) {
+    private ImmutableList<String> lines(List<Row> quoted, Set<Address> involved) {
         ImmutableList<Address> nodes = nodes(involved);
         int width = (WIDTH - TIME) / Math.max(1, nodes.size()) - 1;
         ImmutableList.Builder<String> text = ImmutableList.builder();
@@ -249,23 +254,33 @@ final class EventColumns implements TraceSink {
                         .map(node -> " " + PlainText.padded(node.host(), width))
                         .collect(Collectors.joining())
                         .stripTrailing());
-        ImmutableList<Line> chosen = chosen(nodes);
+        ImmutableList<Line> chosen = chosen(nodes, quoted.isEmpty() ? LINES_MAX : LINES_MAX / 2);
+        List<Row> rows = new ArrayList<>();
         for (int i = 0; i < chosen.size(); ) {
             Line line = chosen.get(i);
             SortedSet<Integer> columns = new TreeSet<>();
             for (; i < chosen.size() && (columns.isEmpty() || chosen.get(i).isLike(line)); i++) {
                 columns.add(nodes.indexOf(chosen.get(i).kind().node()));
             }
-            text.add(row(line, columns, width));
+            rows.add(new Row(line.atNanos(), row(line, columns, width)));
         }
+        quoted.forEach(row ->
+                rows.add(new Row(row.atNanos(), Ascii.truncate(time(row.atNanos()) + " * " + row.text(), WIDTH, "…"))));
+        rows.stream()
+                .sorted(Comparator.comparingLong(Row::atNanos))
+                .map(Row::text)
+                .forEach(text::add);
         return text.build();
+    }
+
+    private static String time(long nanos) {
+        return PlainText.rightAligned(String.format(Locale.ROOT, "%.3f", nanos / 1e9), TIME);
     }
 
     /** A text may reach into the next columns if they are empty. */
     private static String row(Line line, SortedSet<Integer> columns, int width) {
         String text = line.text().strip();
-        StringBuilder row = new StringBuilder(
-                PlainText.rightAligned(String.format(Locale.ROOT, "%.3f", line.atNanos() / 1e9), TIME));
+        StringBuilder row = new StringBuilder(time(line.atNanos()));
         for (int column : columns) {
             int begin = TIME + 1 + column * (width + 1);
             int most = column == columns.last() ? WIDTH - begin : width;

@@ -8,6 +8,7 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
+import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
@@ -19,7 +20,38 @@ public final class FailureReport {
     private FailureReport() {}
 
     /**
-     * The sections about a scenario that fails.
+     * The sections about a scenario that fails, as far as they are known without another run.
+     *
+     * @param file where it is written
+     */
+    public static ImmutableList<Section> brief(ScenarioDraft draft, Failure failure, String file) {
+        return ImmutableList.of(
+                facts(failure), listing(draft, file), Answer.of(sentence(failure), "The scenario is in " + file + "."));
+    }
+
+    private static Facts facts(Failure failure) {
+        return Facts.of(
+                "failure",
+                "Failure",
+                Facts.fact("check", failure.check()),
+                new Facts.Fact("at", "at", new Value.Time(failure.atNanos())),
+                Facts.fact("observed", failure.explanation()));
+    }
+
+    private static Listing listing(ScenarioDraft draft, String file) {
+        return new Listing(
+                "smallest",
+                "Smallest failing scenario: " + file,
+                draft.text().lines().collect(ImmutableList.toImmutableList()));
+    }
+
+    private static String sentence(Failure failure) {
+        return "The check '" + failure.check() + "' fails at " + RunReport.time(failure.atNanos()) + ": "
+                + failure.explanation() + ".";
+    }
+
+    /**
+     * All sections about a scenario that fails. This runs it again.
      *
      * @param file where it is written
      * @param neighbour the file with the scenario that passes without the last fault
@@ -27,21 +59,13 @@ public final class FailureReport {
     public static ImmutableList<Section> sections(Shrinker.Failing smallest, String file, Optional<String> neighbour) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
-        sections.add(Facts.of(
-                "failure",
-                "Failure",
-                Facts.fact("check", failure.check()),
-                new Facts.Fact("at", "at", new Value.Time(failure.atNanos())),
-                Facts.fact("observed", failure.explanation())));
+        sections.add(facts(failure));
         ImmutableList<String> variations = Variations.explained(smallest);
         if (!variations.isEmpty()) {
             Section varying = new Paragraphs("variations", "What varies in the failing scenario", variations);
             sections.add(varying, Answer.of().showing(varying));
         }
-        sections.add(new Listing(
-                "smallest",
-                "Smallest failing scenario: " + file,
-                smallest.draft().text().lines().collect(ImmutableList.toImmutableList())));
+        sections.add(listing(smallest.draft(), file));
         neighbour.ifPresent(passing -> sections.add(new Paragraphs(
                 "neighbour",
                 "Passing neighbour: " + passing,
@@ -70,10 +94,8 @@ public final class FailureReport {
 
     private static Answer answer(Shrinker.Failing smallest, String file) {
         Answer ofRun = Answer.in(new RunReport(smallest.result()).document().sections());
-        Failure failure = smallest.failure();
         return Answer.of(
-                        "The check '" + failure.check() + "' fails at " + RunReport.time(failure.atNanos()) + ": "
-                                + failure.explanation() + ".",
+                        sentence(smallest.failure()),
                         "The scenario is in " + file + ", and the page beside it plays the run.")
                 .showing(ofRun.evidence().get(0));
     }
@@ -83,6 +105,6 @@ public final class FailureReport {
         String literal = seed.value() == (int) seed.value() ? seed.toString() : seed.value() + "L";
         return ImmutableList.of(
                 "@SimTest(scenario = \"" + file + "\", pinned = {" + literal + "})",
-                "void seed" + seed + "Passes(RunResult result) {}");
+                "void seed" + seed.toString().replace("-", "Minus") + "Passes(RunResult result) {}");
     }
 }

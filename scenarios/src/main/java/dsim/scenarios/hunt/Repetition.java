@@ -1,6 +1,5 @@
 package dsim.scenarios.hunt;
 
-import dsim.check.Verdict;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventText;
@@ -8,6 +7,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.study.RunExecutor;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +26,13 @@ public final class Repetition {
      *
      * @param events may stop a run
      */
-    public static Optional<String> difference(Hunt.Result result, TraceSink events) {
-        for (Map.Entry<Seed, String> sample : result.samples().entrySet()) {
-            Scenario scenario = result.hunt().scenarioOf(sample.getKey(), events);
-            RunResult again = ScenarioRun.evaluate(scenario, events);
-            if (again.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals)) {
+    public static Optional<String> difference(SeedSearch search, TraceSink events) {
+        for (Map.Entry<Seed, String> sample : search.result().samples().entrySet()) {
+            Scenario scenario = search.scenarioOf(sample.getKey());
+            Optional<RunResult> again = RunExecutor.complete(ScenarioRun.evaluate(scenario, events));
+            if (again.isEmpty()) {
                 return Optional.empty();
-            } else if (!again.digest().equals(sample.getValue())) {
+            } else if (!again.get().digest().equals(sample.getValue())) {
                 return Optional.of("the " + (scenario.hasPrograms() ? "program" : "algorithm")
                         + " is not deterministic: two runs of seed " + sample.getKey()
                         + " differ, so a failure can be neither repeated nor shrunk. "

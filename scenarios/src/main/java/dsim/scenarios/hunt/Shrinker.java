@@ -15,6 +15,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.study.RunExecutor;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;
@@ -25,8 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -90,9 +91,20 @@ public final class Shrinker {
         }
     }
 
+    /** Follows the shrinking. */
+    @FunctionalInterface
+    public interface Listener {
+
+        /** Called after each run, with a text such as {@code 5 nodes, 2 faults, 0 actions after 17 runs}. */
+        void onProgress(String size);
+
+        /** Called with each scenario that replaces the one before. */
+        default void onSmaller(Failing smaller) {}
+    }
+
     private final BooleanSupplier isOver;
     private final TraceSink events;
-    private final Consumer<String> progress;
+    private final Listener listener;
     private final Failure wanted;
     private final Cause cause;
 
@@ -102,12 +114,15 @@ public final class Shrinker {
     private Failing best;
     private int runs;
 
-    private Shrinker(Failing first, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
+    /** Whether {@link #best} is a step of a replacement, which may yet be taken back. */
+    private boolean isTentative;
+
+    private Shrinker(Failing first, TraceSink events, BooleanSupplier isOver, Listener listener) {
         this.wanted = first.failure();
         this.best = first;
         this.events = events;
         this.isOver = isOver;
-        this.progress = progress;
+        this.listener = listener;
         this.cause = new Cause(first, events);
     }
 
@@ -123,11 +138,16 @@ public final class Shrinker {
 
     /** As {@link #explicit(ScenarioDraft, Seed, String)}, with the scenario of the seed, whose faults may be {@linkplain Aim aimed}. */
     public static Failing explicit(ScenarioDraft draft, Scenario scenario, String finder) {
-        ScenarioDraft explicit = listed(
-                draft, scenario, "Why does this scenario fail? Found by " + finder + " in " + scenario.name() + ".");
+        ScenarioDraft explicit = found(draft, scenario, finder);
         RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
         Failure failure = Failure.of(result).orElseThrow(() -> new NotRepeatedException(scenario.seed()));
         return new Failing(explicit, result, failure, draft.list(FAULTS).size());
+    }
+
+    /** The draft of {@link #explicit}, which needs no run. */
+    public static ScenarioDraft found(ScenarioDraft draft, Scenario scenario, String finder) {
+        return listed(
+                draft, scenario, "Why does this scenario fail? Found by " + finder + " in " + scenario.name() + ".");
     }
 
     /** The draft with the seed, the faults and the requests of one of its scenarios, and another question. */
@@ -147,10 +167,9 @@ public final class Shrinker {
      *
      * @param events sees all events; may end a run
      * @param isOver whether to return what there is
-     * @param progress receives the size of the scenario now and then
      */
-    public static Failing shrink(Failing first, TraceSink events, BooleanSupplier isOver, Consumer<String> progress) {
-        Shrinker shrinker = new Shrinker(first, events, isOver, progress);
+    public static Failing shrink(Failing first, TraceSink events, BooleanSupplier isOver, Listener listener) {
+        Shrinker shrinker = new Shrinker(first, events, isOver, listener);
         shrinker.shrink();
         return shrinker.best;
     }
@@ -183,15 +202,23 @@ public final class Shrinker {
         }
         runs++;
         Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events))
+                .flatMap(RunExecutor::complete)
                 .flatMap(result ->
                         wanted.in(result).map(failure -> new Failing(candidate, result, failure, best.plannedFaults())))
                 .filter(failing -> cause.isKeptBy(candidate));
-        same.ifPresentOrElse(failing -> best = failing, () -> rejected.add(candidate.text()));
-        progress.accept(Numbers.counted(best.nodes().size(), "node") + ", "
+        same.ifPresentOrElse(this::keep, () -> rejected.add(candidate.text()));
+        listener.onProgress(Numbers.counted(best.nodes().size(), "node") + ", "
                 + Numbers.counted(best.draft().list(FAULTS).size(), "fault") + ", "
                 + Numbers.counted(best.draft().list(WORKLOAD).size(), "action") + " after "
                 + Numbers.counted(runs, "run"));
         return same.isPresent();
+    }
+
+    private void keep(Failing smaller) {
+        best = smaller;
+        if (!isTentative) {
+            listener.onSmaller(smaller);
+        }
     }
 
     /** The result of a draft; empty if it is invalid, or if a program or checker cannot cope with it. */
@@ -440,21 +467,20 @@ public final class Shrinker {
 
     private SentMessages messages() {
         SentMessages messages = new SentMessages();
-        ScenarioRun.of(best.result().scenario(), messages);
+        ScenarioRun.of(best.result().scenario(), messages, events);
         return messages;
     }
 
     /** Keeps the replacement if few messages are enough. */
     private void replace(
             Failing before, ScenarioDraft draft, ImmutableList<Tree> others, ImmutableList<Tree> single, int most) {
-        if (single.size() > MESSAGES_MAX || !fails(draft.withList(FAULTS, joined(others, single)))) {
-            return;
-        }
-        ImmutableList<Tree> kept =
-                Minimizer.minimal(single, left -> fails(draft.withList(FAULTS, joined(others, left))));
-        if (kept.size() > most) {
-            best = before;
-        }
+        Predicate<List<Tree>> areEnough = some -> fails(draft.withList(FAULTS, joined(others, some)));
+        isTentative = true;
+        boolean isReplaced = single.size() <= MESSAGES_MAX
+                && areEnough.test(single)
+                && Minimizer.minimal(single, areEnough::test).size() <= most;
+        isTentative = false;
+        keep(isReplaced ? best : before);
     }
 
     private static List<Tree> joined(List<Tree> some, List<Tree> others) {

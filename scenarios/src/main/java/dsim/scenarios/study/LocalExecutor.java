@@ -1,13 +1,11 @@
 package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableList;
-import dsim.check.Verdict;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceSink;
 import java.io.Serializable;
+import java.util.Optional;
 
 /**
  * Executes runs in this process.
@@ -26,14 +24,14 @@ public record LocalExecutor(int jobs, TraceSink events) implements RunExecutor {
 
     @Override
     public <R extends Serializable> ImmutableList<R> run(
-            Scenario scenario, String definition, ImmutableList<Seed> seeds, Extract<R> extract) {
+            Scenario scenario, String definition, ImmutableList<Seed> seeds, Trial<R> trial) {
         ImmutableList.Builder<R> extracts = ImmutableList.builder();
         for (Seed seed : seeds) {
-            RunResult result = ScenarioRun.evaluate(scenario.withSeed(seed), events);
-            if (result.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals)) {
+            Optional<R> extract = trial.run(scenario.withSeed(seed), events);
+            if (extract.isEmpty()) {
                 break;
             }
-            extracts.add(extract.apply(result));
+            extracts.add(extract.get());
         }
         return extracts.build();
     }

@@ -1,17 +1,45 @@
 package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableList;
+import dsim.check.Verdict;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.trace.TraceSink;
 import java.io.Serializable;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Executes many runs, in this process or on other machines. The results do not depend on where. */
 public interface RunExecutor extends AutoCloseable {
 
-    /** Extracts from the result of a run what a study needs. Other processes receive it by serialization. */
-    interface Extract<R extends Serializable> extends Function<RunResult, R>, Serializable {}
+    /** Runs one seed, and keeps what a study needs. Other processes receive it by serialization. */
+    interface Trial<R extends Serializable> extends Serializable {
+
+        /**
+         * Runs a scenario that has the seed.
+         *
+         * @param events may stop the run; the result is then empty
+         */
+        Optional<R> run(Scenario scenario, TraceSink events);
+    }
+
+    /** A trial that needs only the result of one run. */
+    interface Extract<R extends Serializable> extends Function<RunResult, R>, Trial<R> {
+
+        @Override
+        default Optional<R> run(Scenario scenario, TraceSink events) {
+            return complete(ScenarioRun.evaluate(scenario, events)).map(this);
+        }
+    }
+
+    /** The result, unless a listener has stopped its run. */
+    static Optional<RunResult> complete(RunResult result) {
+        return result.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals)
+                ? Optional.empty()
+                : Optional.of(result);
+    }
 
     /** The number of batches to execute at a time. It changes as machines come and go. */
     int jobs();
@@ -36,7 +64,7 @@ public interface RunExecutor extends AutoCloseable {
      * @return the extracts, in the order of the seeds; the last ones are missing if the batch was interrupted
      */
     <R extends Serializable> ImmutableList<R> run(
-            Scenario scenario, String definition, ImmutableList<Seed> seeds, Extract<R> extract);
+            Scenario scenario, String definition, ImmutableList<Seed> seeds, Trial<R> trial);
 
     @Override
     default void close() {}

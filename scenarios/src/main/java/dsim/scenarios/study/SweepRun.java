@@ -147,7 +147,8 @@ public final class SweepRun {
         SweepPoint point = batch.progress().point;
         ImmutableList<Seed> seeds =
                 batch.indexes().stream().map(plan.seeds()::get).collect(ImmutableList.toImmutableList());
-        return executor.run(point.scenario(), point.definition(), seeds, RunSummary::of);
+        RunExecutor.Extract<RunSummary> summary = RunSummary::of;
+        return executor.run(point.scenario(), point.definition(), seeds, summary);
     }
 
     private void onFinished(Batch batch, ImmutableList<RunSummary> finished) {

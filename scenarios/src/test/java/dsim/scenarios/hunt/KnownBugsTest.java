@@ -32,9 +32,10 @@ class KnownBugsTest {
     }
 
     private static Optional<Seed> firstFailing(ParseResult scenario, long from, long seeds) {
-        return new Hunt(scenario.orThrow(), scenario.definition().orElseThrow(), Seed.of(from), seeds, true, false)
-                .run(new LocalExecutor(1, event -> {}), () -> false, () -> {})
-                .firstFailing();
+        SeedSearch search = new SeedSearch(
+                new Hunt(scenario.orThrow(), scenario.definition().orElseThrow(), Seed.of(from), seeds, true, false));
+        search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
+        return search.result().firstFailing();
     }
 
     @ParameterizedTest

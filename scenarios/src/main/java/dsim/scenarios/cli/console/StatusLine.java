@@ -37,7 +37,7 @@ public final class StatusLine implements AutoCloseable {
     public void show(String text) {
         postpone();
         String fitting = Ascii.truncate(text, console.screen().width() - 1, "…"); // a wrapped line cannot be replaced
-        print("\r" + PlainText.padded(fitting, width));
+        print("\r" + PlainText.padded(fitting, width) + "\r"); // a message then replaces it
         width = fitting.length();
     }
 

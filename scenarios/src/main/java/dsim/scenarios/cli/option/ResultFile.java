@@ -120,6 +120,11 @@ public final class ResultFile {
         console.report(asked + storeAll(ImmutableMap.of(this, bytes)).get(0));
     }
 
+    /** Replaces what this command has written, without reporting it again. */
+    public void update(String content) {
+        storeAll(ImmutableMap.of(this, content.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /**
      * Writes files that belong together. None is replaced before all are on the disk.
      *
