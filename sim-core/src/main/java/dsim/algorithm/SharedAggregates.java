@@ -1,13 +1,38 @@
 package dsim.algorithm;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithm.Deployment.NodeGroup;
 import dsim.trace.TraceSink;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The aggregates of a run, in the order in which they were asked for. */
 public final class SharedAggregates {
     private final Map<Aggregate<?>, TraceSink> sinks = new LinkedHashMap<>();
+
+    private final Function<Class<?>, List<? extends NodeGroup<?>>> groups;
+
+    /** The aggregates of a run whose groups are unknown. */
+    public SharedAggregates() {
+        this(config -> List.of());
+    }
+
+    /**
+     * The aggregates of a run.
+     *
+     * @param groups returns its groups that have a type of configuration
+     */
+    public SharedAggregates(Function<Class<?>, List<? extends NodeGroup<?>>> groups) {
+        this.groups = groups;
+    }
+
+    /** The groups of the run that have a type of configuration. An aggregate needs them to include nodes that emit nothing. */
+    @SuppressWarnings("unchecked") // they were selected by this type
+    public <C> ImmutableList<NodeGroup<C>> groups(Class<C> config) {
+        return ImmutableList.copyOf((List<NodeGroup<C>>) groups.apply(config));
+    }
 
     /** The only one of its kind in this run. */
     @SuppressWarnings("unchecked") // it was created by the same aggregate

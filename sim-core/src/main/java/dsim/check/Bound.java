@@ -1,12 +1,14 @@
 package dsim.check;
 
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.DoubleFunction;
 
-/** Checks that a metric is within bounds at the end of a run. Fails if the metric has no samples. */
+/** Checks that a metric is within bounds at the end of a run. The verdict is vacuous if the metric has no value. */
 public final class Bound implements Expectation {
+
+    private static final String SAMPLE = "sample";
 
     private final String name;
     private final Metric metric;
@@ -42,18 +44,19 @@ public final class Bound implements Expectation {
     public Verdict verdict(long endNanos) {
         Measurement measured = metric.measurement();
         OptionalDouble value = measured.value();
-        boolean holds = value.isPresent()
-                && (least.isEmpty() || value.getAsDouble() >= least.getAsDouble())
-                && (most.isEmpty() || value.getAsDouble() <= most.getAsDouble());
-        String explanation = value.isPresent() ? "it was " + text.apply(value.getAsDouble()) : "it has no samples";
+        if (value.isEmpty()) {
+            return Verdict.of(name, true, new Judged(0, SAMPLE), endNanos, "it has no samples");
+        }
+        double number = value.getAsDouble();
+        boolean holds = number >= least.orElse(number) && number <= most.orElse(number);
         boolean asksForNone = holds && most.orElse(1) == 0; // then the lack of samples is the evidence
-        return new Verdict(
+        long samples = Math.max(measured.samples(), asksForNone ? 1 : 0);
+        String basis = samples == 1 ? "" : " (" + Numbers.counted(samples, SAMPLE) + ")";
+        return Verdict.of(
                 name,
                 holds,
-                Math.max(measured.samples(), asksForNone ? 1 : 0),
+                new Judged(samples, SAMPLE, measured.leftOut()),
                 endNanos,
-                TraceEvent.noNode(),
-                explanation,
-                Optional.empty());
+                "it was " + text.apply(number) + (holds ? basis : ""));
     }
 }

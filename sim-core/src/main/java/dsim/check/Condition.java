@@ -8,6 +8,7 @@ import dsim.trace.TraceSink;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -25,9 +26,41 @@ public interface Condition extends TraceSink {
         return says();
     }
 
-    /** Whether the condition has seen nothing to judge. A run in which such a check passes is vacuous. */
+    /** What the condition has examined so far. If it is empty, the condition counts as having examined enough. */
+    default Optional<Judged> judged() {
+        return Optional.empty();
+    }
+
+    /** Whether the condition holds for lack of evidence. A run that ends with such a check is vacuous, and does not pass. */
     default boolean isVacuous() {
-        return false;
+        return judged().filter(Judged::isVacuous).isPresent() && holds();
+    }
+
+    /**
+     * The same condition with a count of what it has {@linkplain #judged examined}.
+     *
+     * @param noun the name of one case, such as {@code term}
+     * @param count how many cases could have made the condition false so far
+     */
+    default Condition judging(String noun, LongSupplier count) {
+        return new ForwardingCondition(this, next -> next.judging(noun, count)) {
+            @Override
+            public Optional<Judged> judged() {
+                ImmutableList<Address> leftOut =
+                        super.judged().map(Judged::leftOut).orElse(ImmutableList.of());
+                return Optional.of(new Judged(count.getAsLong(), noun, leftOut));
+            }
+        };
+    }
+
+    /**
+     * The same condition as one about all of some nodes. A running node is {@linkplain Judged#leftOut left out} from its start
+     * until it emits an observation that makes it known to the condition.
+     *
+     * @param entry selects these observations
+     */
+    default Condition covering(Collection<Address> nodes, Predicate<Object> entry) {
+        return new CoveringCondition(this, ImmutableSet.copyOf(nodes), entry);
     }
 
     /** This condition in an {@link Eventually}. A condition on past events, unlike one on a state, forgets them at a trigger. */
@@ -47,7 +80,12 @@ public interface Condition extends TraceSink {
 
     /** The same condition with these {@link #involved()} nodes. */
     default Condition involving(Supplier<? extends Collection<Address>> nodes) {
-        return new InvolvingCondition(this, nodes);
+        return new ForwardingCondition(this, next -> next.involving(nodes)) {
+            @Override
+            public ImmutableList<Address> involved() {
+                return ImmutableList.copyOf(nodes.get());
+            }
+        };
     }
 
     /**

@@ -1,10 +1,13 @@
 package dsim.check;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import com.google.common.math.LongMath;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Checks that a condition holds at some time after each trigger, before a deadline. The first missed deadline is the
  * result. If the run ends before a deadline, that trigger is not evaluated; without a deadline, the condition must hold
  * before the run ends. What holds only between events of the same time, such as the crashes of one fault, does not count.
+ *
+ * <p>A {@linkplain Condition#isVacuous vacuous} condition neither meets a deadline nor misses it. The verdict is vacuous if no
+ * deadline was met, or if a node was left out at one.
  */
 public final class Eventually implements Expectation {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final String name;
     private final Condition condition;
@@ -35,10 +43,21 @@ public final class Eventually implements Expectation {
     private boolean hasBegun;
     private final Deque<Long> pending = new ArrayDeque<>();
     private long triggers;
-    private long longestNanos;
+    private long met;
+    private long longestNanos = -1;
+
+    /** The state of the condition in the worst case, and at the last deadline without a decision. */
+    private @Nullable Verdict worst;
+
+    private @Nullable Verdict open;
+
+    /** When the condition was last true because nothing was left to judge, as with the only survivor of a crash. */
+    private long trivialAtNanos = -1;
+
     private String explanation = "";
     private Optional<TraceEvent> cause = Optional.empty();
     private @Nullable Verdict missed;
+    private @Nullable Verdict incomplete;
 
     /**
      * A check.
@@ -101,11 +120,25 @@ public final class Eventually implements Expectation {
 
     /** Evaluates the condition after all events of an instant. */
     private void evaluate() {
-        if (!pending.isEmpty() && condition.holds()) {
-            longestNanos = Math.max(longestNanos, nowNanos - pending.getFirst());
-            pending.clear();
-            explanation = "";
+        if (pending.isEmpty() || !condition.holds()) {
+            return;
         }
+        if (condition.isVacuous()) {
+            trivialAtNanos = leavesOutNodes() || after.isStartOfRun() ? trivialAtNanos : nowNanos;
+            return;
+        }
+        if (nowNanos - pending.getFirst() > longestNanos) {
+            longestNanos = nowNanos - pending.getFirst();
+            String evidence = condition.judged().isPresent() ? ": " + condition.explanation() : "";
+            worst = Verdict.of(name, condition, true, 1, nowNanos, evidence, Optional.empty());
+        }
+        met += pending.size();
+        pending.clear();
+        explanation = "";
+    }
+
+    private boolean leavesOutNodes() {
+        return condition.judged().filter(judged -> !judged.leftOut().isEmpty()).isPresent();
     }
 
     @Override
@@ -149,28 +182,22 @@ public final class Eventually implements Expectation {
     }
 
     private void checkDeadline(long nowNanos) {
-        if (missed == null && !pending.isEmpty() && nowNanos - pending.getFirst() > withinNanos) {
-            miss(pending.getFirst() + withinNanos);
+        while (missed == null && !pending.isEmpty() && nowNanos - pending.getFirst() > withinNanos) {
+            expire(pending.getFirst() + withinNanos);
         }
     }
 
-    private void miss(long atNanos) {
-        long since = pending.getFirst();
-        missed = new Verdict(
-                name,
-                false,
-                triggers,
-                atNanos,
-                condition.node(),
-                String.format(
-                        Locale.ROOT,
-                        "not true from %.3f s (%s) to %.3f s: %s",
-                        since / 1e9,
-                        after.word(),
-                        atNanos / 1e9,
-                        condition.explanation()),
-                cause,
-                condition.involved());
+    /** Decides the oldest trigger at its deadline. */
+    private void expire(long atNanos) {
+        long since = pending.removeFirst();
+        if (condition.isVacuous() || trivialAtNanos >= since) {
+            open = Verdict.of(name, condition, true, 0, atNanos, condition.explanation(), Optional.empty());
+            incomplete = condition.isVacuous() && leavesOutNodes() ? open : incomplete;
+        } else {
+            String period = String.format(
+                    Locale.ROOT, "not true from %.3f s (%s) to %.3f s: ", since / 1e9, after.word(), atNanos / 1e9);
+            missed = Verdict.of(name, condition, false, triggers, atNanos, period + condition.explanation(), cause);
+        }
     }
 
     @Override
@@ -178,17 +205,37 @@ public final class Eventually implements Expectation {
         beginCalm(endNanos);
         evaluate();
         checkDeadline(endNanos + 1); // nothing can become true after the end
-        if (missed == null && !pending.isEmpty() && withinNanos == Long.MAX_VALUE) {
-            miss(endNanos);
+        while (missed == null && !pending.isEmpty() && withinNanos == Long.MAX_VALUE) {
+            expire(endNanos);
         }
         if (missed != null) {
             return missed;
+        } else if (incomplete != null) {
+            return incomplete;
+        } else if (worst != null) {
+            return passed(worst, endNanos);
+        } else if (open != null) {
+            return open;
         }
-        long decided = triggers - pending.size();
-        String result = decided > 0
-                ? "worst case " + Duration.ofNanos(longestNanos).toMillis() + " ms after the " + after.word()
-                        + (pending.isEmpty() ? "" : "; the run ended before the last deadline")
-                : triggers == 0 ? "there was no " + after.word() : "the run ended before the deadline";
-        return new Verdict(name, true, decided, endNanos, condition.node(), result, Optional.empty());
+        String lack = triggers == 0 ? "there was no " + after.word() : "the run ended before the deadline";
+        return new Verdict(name, true, 0, endNanos, condition.node(), lack, Optional.empty());
+    }
+
+    private Verdict passed(Verdict worst, long endNanos) {
+        long millis = LongMath.divide(longestNanos, NANOS_PER_MILLI, RoundingMode.CEILING);
+        return new Verdict(
+                name,
+                true,
+                met,
+                endNanos,
+                condition.node(),
+                "worst case " + millis + " ms after the " + after.word() + worst.explanation()
+                        + (open == null ? "" : "; there was too little to judge at another deadline")
+                        + (pending.isEmpty() ? "" : "; the run ended before the last deadline"),
+                Optional.empty(),
+                ImmutableList.of(),
+                false,
+                worst.judged(),
+                Optional.of(Duration.ofNanos(longestNanos)).filter(any -> pending.isEmpty()));
     }
 }

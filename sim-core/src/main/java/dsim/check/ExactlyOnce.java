@@ -110,8 +110,8 @@ final class ExactlyOnce implements Condition {
     }
 
     @Override
-    public boolean isVacuous() {
-        return first.isEmpty();
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(members.isEmpty() ? 0 : first.size(), "message"));
     }
 
     @Override

@@ -18,14 +18,13 @@ public record Finally(String name, Condition condition) implements Expectation {
 
     @Override
     public Verdict verdict(long endNanos) {
-        return new Verdict(
+        return Verdict.of(
                 name,
+                condition,
                 condition.holds(),
                 1,
                 endNanos,
-                condition.node(),
                 condition.explanation(),
-                condition.cause().filter(cause -> !condition.holds()),
-                condition.involved());
+                condition.cause().filter(cause -> !condition.holds()));
     }
 }

@@ -37,7 +37,7 @@ public final class Invariant implements Expectation {
         }
         condition.on(event);
         evaluated++;
-        if (condition.holds() == isSometimes) {
+        if (condition.holds() == isSometimes && !condition.isVacuous()) {
             decided = verdict(
                     isSometimes,
                     event.timeNanos(),
@@ -58,11 +58,11 @@ public final class Invariant implements Expectation {
         if (decided != null) {
             return decided;
         }
-        String explanation = (isSometimes ? "never true: " : "") + condition.explanation();
+        String explanation = (isSometimes && !condition.isVacuous() ? "never true: " : "") + condition.explanation();
         return verdict(!isSometimes, endNanos, explanation, Optional.empty());
     }
 
     private Verdict verdict(boolean holds, long atNanos, String explanation, Optional<TraceEvent> cause) {
-        return new Verdict(name, holds, evaluated, atNanos, condition.node(), explanation, cause, condition.involved());
+        return Verdict.of(name, condition, holds, evaluated, atNanos, explanation, cause);
     }
 }

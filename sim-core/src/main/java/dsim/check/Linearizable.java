@@ -85,7 +85,7 @@ public final class Linearizable implements Expectation {
     @Override
     public Verdict verdict(long endNanos) {
         if (isEmpty()) {
-            return verdict(false, 0, endNanos, "no operations of clients were recorded");
+            return undecided(endNanos, "no operations of clients were recorded");
         }
         boolean isUndecided = false;
         for (String key : calls.keySet()) {
@@ -113,17 +113,22 @@ public final class Linearizable implements Expectation {
             }
         }
         if (isUndecided) {
-            return verdict(false, 0, endNanos, "undecided: too many operations overlap for the search");
+            return undecided(endNanos, "undecided: too many operations overlap for the search");
         }
-        return verdict(
+        long answered =
+                calls.values().stream().filter(HistorySearch.Call::isFinished).count();
+        return Verdict.of(
+                name,
                 true,
-                calls.size(),
+                new Judged(hasAnsweredRead() ? answered : 0, "operation"),
                 endNanos,
-                Numbers.counted(calls.size(), "operation") + (hasAnsweredRead() ? "" : ", but no read was answered"));
+                Numbers.grouped(answered) + " of " + Numbers.counted(calls.size(), "operation")
+                        + (answered == 1 ? " was" : " were") + " answered"
+                        + (hasAnsweredRead() ? "" : ", but no read"));
     }
 
-    private Verdict verdict(boolean holds, long evaluated, long atNanos, String explanation) {
-        return new Verdict(name, holds, evaluated, atNanos, TraceEvent.noNode(), explanation, Optional.empty());
+    private Verdict undecided(long atNanos, String explanation) {
+        return Verdict.of(name, false, new Judged(0, "operation"), atNanos, explanation);
     }
 
     /** Removes ever smaller parts of a contradictory history, as long as the rest is contradictory. */

@@ -1,7 +1,9 @@
 package dsim.check;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import dsim.actor.Address;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -12,11 +14,22 @@ import java.util.OptionalDouble;
  * @param value the number that bounds are compared with, if there is one
  * @param isParted whether the metric consists of named numbers, even if there are none yet
  * @param parts named numbers in a fixed order
+ * @param leftOut the running nodes that the metric is about, but has no sample of; a bound on it is then vacuous
  */
-public record Measurement(long samples, OptionalDouble value, boolean isParted, ImmutableMap<String, Double> parts) {
+public record Measurement(
+        long samples,
+        OptionalDouble value,
+        boolean isParted,
+        ImmutableMap<String, Double> parts,
+        ImmutableList<Address> leftOut) {
 
     /** Nothing has been measured. */
     public static final Measurement NONE = new Measurement(0, OptionalDouble.empty(), false, ImmutableMap.of());
+
+    /** A state that leaves out no node. */
+    public Measurement(long samples, OptionalDouble value, boolean isParted, ImmutableMap<String, Double> parts) {
+        this(samples, value, isParted, parts, ImmutableList.of());
+    }
 
     /** A state whose numbers have names if there are any. */
     public Measurement(long samples, OptionalDouble value, ImmutableMap<String, Double> parts) {
@@ -41,5 +54,10 @@ public record Measurement(long samples, OptionalDouble value, boolean isParted, 
                         counts.values().stream().mapToLong(Long::longValue).sum()),
                 true,
                 ImmutableMap.copyOf(Maps.transformValues(counts, Long::doubleValue)));
+    }
+
+    /** The same state with these {@link #leftOut} nodes. */
+    public Measurement without(Iterable<Address> nodes) {
+        return new Measurement(samples, value, isParted, parts, ImmutableList.copyOf(nodes));
     }
 }

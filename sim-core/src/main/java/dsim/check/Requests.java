@@ -140,10 +140,11 @@ public final class Requests implements TraceSink {
     /** True once there are requests and all are done, including those that are planned for later. */
     public Condition allDone() {
         return Condition.reading(
-                this,
-                any -> !all.isEmpty() && outcomes.count(Outcome.DONE) == all.size(),
-                Requests::summary,
-                any -> notDone().stream().findFirst().map(ClientRequest::node));
+                        this,
+                        any -> !all.isEmpty() && outcomes.count(Outcome.DONE) == all.size(),
+                        Requests::summary,
+                        any -> notDone().stream().findFirst().map(ClientRequest::node))
+                .judging("request", all::size);
     }
 
     /** Such as {@code 2 done, 0 refused, 1 unanswered}. */

@@ -66,8 +66,8 @@ abstract class SafetyCondition implements Condition {
     }
 
     @Override
-    public final boolean isVacuous() {
-        return holds() && !hasCompared;
+    public final Optional<Judged> judged() {
+        return Optional.of(new Judged(hasCompared ? seen : 0, noun));
     }
 
     @Override

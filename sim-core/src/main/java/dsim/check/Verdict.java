@@ -3,6 +3,7 @@ package dsim.check;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -10,13 +11,15 @@ import java.util.Optional;
  *
  * @param name the check, such as {@code always at-most-one-leader}
  * @param holds whether it passed
- * @param evaluated how many times it was evaluated; if 0, {@code holds} means little
+ * @param evaluated how many times it was evaluated; if 0, a verdict that holds is {@linkplain #isVacuous vacuous}
  * @param atNanos when it was decided, since the run began
  * @param node the node that it is about, or {@link TraceEvent#noNode()}
  * @param explanation the reason, in a clause without a full stop
  * @param cause of a failure, the last event that changed the explanation
  * @param involved further nodes that the explanation is about; may include {@code node}
  * @param isVerbatim whether the explanation may quote the output of a program, so that reports must not reword it
+ * @param judged what the check has examined, if it reports that
+ * @param worstCase of an {@link Eventually} that was met after each trigger, the longest time that this took
  */
 public record Verdict(
         String name,
@@ -27,7 +30,34 @@ public record Verdict(
         String explanation,
         Optional<TraceEvent> cause,
         ImmutableList<Address> involved,
-        boolean isVerbatim) {
+        boolean isVerbatim,
+        Optional<Judged> judged,
+        Optional<Duration> worstCase) {
+
+    /** A verdict that does not report what was examined. */
+    public Verdict(
+            String name,
+            boolean holds,
+            long evaluated,
+            long atNanos,
+            Address node,
+            String explanation,
+            Optional<TraceEvent> cause,
+            ImmutableList<Address> involved,
+            boolean isVerbatim) {
+        this(
+                name,
+                holds,
+                evaluated,
+                atNanos,
+                node,
+                explanation,
+                cause,
+                involved,
+                isVerbatim,
+                Optional.empty(),
+                Optional.empty());
+    }
 
     /** A verdict that quotes no program. */
     public Verdict(
@@ -52,6 +82,55 @@ public record Verdict(
             String explanation,
             Optional<TraceEvent> cause) {
         this(name, holds, evaluated, atNanos, node, explanation, cause, ImmutableList.of());
+    }
+
+    /** The verdict of the present state of a condition. It is vacuous if the condition is. */
+    static Verdict of(
+            String name,
+            Condition condition,
+            boolean holds,
+            long evaluated,
+            long atNanos,
+            String explanation,
+            Optional<TraceEvent> cause) {
+        boolean isVacuous = condition.isVacuous();
+        Optional<Judged> judged = condition.judged();
+        return new Verdict(
+                name,
+                holds || isVacuous,
+                isVacuous ? 0 : evaluated,
+                atNanos,
+                condition.node(),
+                judged.filter(any -> isVacuous)
+                        .map(each -> each.qualify(explanation))
+                        .orElse(explanation),
+                cause.filter(any -> !isVacuous),
+                condition.involved(),
+                false,
+                judged,
+                Optional.empty());
+    }
+
+    /** A verdict about a whole run. It is vacuous if it holds, and too little was examined. */
+    public static Verdict of(String name, boolean holds, Judged judged, long endNanos, String explanation) {
+        boolean isVacuous = holds && judged.isVacuous();
+        return new Verdict(
+                name,
+                holds,
+                isVacuous ? 0 : judged.count(),
+                endNanos,
+                TraceEvent.noNode(),
+                isVacuous ? judged.qualify(explanation) : explanation,
+                Optional.empty(),
+                ImmutableList.of(),
+                false,
+                Optional.of(judged),
+                Optional.empty());
+    }
+
+    /** Whether the check has neither passed nor failed, since it had too little to examine. */
+    public boolean isVacuous() {
+        return holds && evaluated == 0;
     }
 
     /** @deprecated use {@link #explanation} */

@@ -27,18 +27,21 @@ public final class Arbitrage implements AlgorithmProvider {
                 .summary("subscribes to a price feed and reports each profitable cycle of exchanges")
                 .example("nodes: {feed: {run: pricefeed}, d: {run: arbitrage, params: {feed: feed}}}")
                 .transport(config -> FeedWire.ofSubscriber(config.layout()))
-                .check("nothing-found", "no cycle has been reported", run -> ArbitrageChecks.nothingFound())
+                .check(
+                        "nothing-found",
+                        "no cycle has been reported; judges the received publications; vacuous without one",
+                        run -> ArbitrageChecks.nothingFound())
                 .check(
                         "loops-pay",
-                        "every reported cycle yields a profit when its prices are multiplied again",
+                        "every reported cycle yields a profit when its prices are multiplied again; judges the reports; vacuous without one",
                         run -> ArbitrageChecks.cyclesPay())
                 .check(
                         "opportunity-open",
-                        "at least one cycle is profitable now",
+                        "at least one cycle is profitable now; judges the running detectors; never vacuous",
                         run -> new ArbitrageChecks.OpportunityOpen())
                 .check(
                         "feed-heard",
-                        "every live detector receives quotes from its feed",
+                        "every live detector receives quotes from its feed; judges the running detectors; never vacuous",
                         run -> new ArbitrageChecks.FeedHeard())
                 .metric(PLANTED.metric(
                         "arbitrage.precision",

@@ -9,9 +9,11 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.Reason;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,35 +27,41 @@ final class ArbitrageChecks {
     private ArbitrageChecks() {}
 
     static Condition nothingFound() {
+        AtomicLong received = new AtomicLong();
         return Condition.until(
-                event -> event.subject() instanceof CycleFound found
-                        ? Optional.of(event.node().host() + " has found " + found.cycle())
-                        : Optional.empty(),
-                () -> "nothing has been found");
+                        event -> {
+                            received.addAndGet(event.subject() instanceof QuotesReceived ? 1 : 0);
+                            return event.subject() instanceof CycleFound found
+                                    ? Optional.of(event.node().host() + " has found " + found.cycle())
+                                    : Optional.empty();
+                        },
+                        () -> "nothing has been found in " + Numbers.counted(received.get(), "publication"))
+                .judging("publication", received::get);
     }
 
     /** Every reported cycle yields a profit when its prices are multiplied again step by step. */
     static Condition cyclesPay() {
         AtomicLong reports = new AtomicLong();
         return Condition.until(
-                event -> {
-                    Cycle cycle = event.subject() instanceof CycleFound found
-                            ? found.cycle()
-                            : event.subject() instanceof CycleRepriced repriced ? repriced.cycle() : null;
-                    if (cycle == null) {
-                        return Optional.empty();
-                    }
-                    reports.incrementAndGet();
-                    BigDecimal amount = BigDecimal.ONE;
-                    for (Step step : cycle.steps()) {
-                        amount = step.exchange(amount);
-                    }
-                    return amount.compareTo(BigDecimal.ONE) > 0
-                            ? Optional.empty()
-                            : Optional.of(event.node().host() + " reports " + cycle.route() + ", which yields "
-                                    + amount.toPlainString());
-                },
-                () -> Numbers.counted(reports.get(), "report") + ", each with a profit");
+                        event -> {
+                            Cycle cycle = event.subject() instanceof CycleFound found
+                                    ? found.cycle()
+                                    : event.subject() instanceof CycleRepriced repriced ? repriced.cycle() : null;
+                            if (cycle == null) {
+                                return Optional.empty();
+                            }
+                            reports.incrementAndGet();
+                            BigDecimal amount = BigDecimal.ONE;
+                            for (Step step : cycle.steps()) {
+                                amount = step.exchange(amount);
+                            }
+                            return amount.compareTo(BigDecimal.ONE) > 0
+                                    ? Optional.empty()
+                                    : Optional.of(event.node().host() + " reports " + cycle.route() + ", which yields "
+                                            + amount.toPlainString());
+                        },
+                        () -> Numbers.counted(reports.get(), "report") + ", each with a profit")
+                .judging("report", reports::get);
     }
 
     static final class OpportunityOpen implements Condition {
@@ -68,6 +76,11 @@ final class ArbitrageChecks {
             } else if (event.subject() instanceof CycleEnded) {
                 open.computeIfPresent(event.node(), (node, count) -> count == 1 ? null : count - 1);
             }
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(open.size(), "detector"));
         }
 
         @Override
@@ -89,28 +102,36 @@ final class ArbitrageChecks {
     /** Every live detector receives quotes from its feed. */
     static final class FeedHeard implements Condition {
         private final Set<Address> waiting = new LinkedHashSet<>();
-        private boolean hasDetector;
+        private final Set<Address> detectors = new HashSet<>();
 
         @Override
         public void on(TraceEvent event) {
+            if (event.kind() == TraceEvent.Kind.CRASH) {
+                detectors.remove(event.node());
+            }
             if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof QuotesReceived) {
                 waiting.remove(event.node());
             } else if (event.subject() instanceof FeedSilent
                     || event.subject() instanceof SubscriptionSent sent && sent.why() == Reason.FIRST) {
-                hasDetector = true;
+                detectors.add(event.node());
                 waiting.add(event.node());
             }
         }
 
         @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(detectors.size(), "detector"));
+        }
+
+        @Override
         public boolean holds() {
-            return hasDetector && waiting.isEmpty();
+            return !detectors.isEmpty() && waiting.isEmpty();
         }
 
         @Override
         public String explanation() {
-            if (!hasDetector) {
-                return "no detector has subscribed";
+            if (detectors.isEmpty()) {
+                return "no running detector has subscribed";
             }
             return holds() ? "every detector receives quotes" : node().host() + " receives no quotes";
         }

@@ -48,7 +48,8 @@ public final class Bitcoin implements AlgorithmProvider {
             Maps.toMap(Arrays.asList(BitcoinNetwork.values()), BitcoinWire::new);
 
     private static final Aggregate<Fetches> FETCHES = new Aggregate<>(Fetches::new);
-    private static final Aggregate<BlockSpread> SPREAD = new Aggregate<>(BlockSpread::new);
+    private static final Aggregate<BlockSpread> SPREAD =
+            new Aggregate<>(run -> new BlockSpread(run.groups(PeerConfig.class)));
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
@@ -68,7 +69,10 @@ public final class Bitcoin implements AlgorithmProvider {
                 .deadlines(config -> Deadlines.DEFAULT.withConnect(config.answerWithin()))
                 .client()
                 .revision(2, "a list above its limit and a disconnect after getdata are given their true causes")
-                .check("block-fetched", "every started client has fetched its block", run -> new Fetches())
+                .check(
+                        "block-fetched",
+                        "every started client has fetched its block; judges these clients; never vacuous",
+                        run -> new Fetches())
                 .metric(FETCHES.metric(
                         "fetch.duration",
                         SECONDS,
@@ -104,21 +108,20 @@ public final class Bitcoin implements AlgorithmProvider {
                 .summary("Bitcoin full node with real blocks that emulates Core, Knots, btcd or bcoin")
                 .example("nodes: {peer: {run: bitcoin-peer, count: 3, params: {network: regtest, links: 1}}}")
                 .revision(2, "a list above the limit of the protocol ends the connection")
+                .revision(3, "a node that has accepted no block has a tip too", "best-blocks", "tips-agree")
                 .transport(config -> transport(config.network().network()))
                 .check(
                         "tampered-refused",
-                        "no best chain contains a tampered block",
-                        run -> Condition.of(
-                                new BlockSpread(), spread -> spread.tampered().isEmpty(), BlockSpread::tamperedText))
+                        "no best chain contains a tampered block; judges each arrival of one; vacuous without any",
+                        (run, shared) -> tampering(shared.of(SPREAD), false))
                 .check(
                         "tampered-taken",
-                        "some best chain contains a tampered block",
-                        run -> Condition.of(
-                                new BlockSpread(), spread -> !spread.tampered().isEmpty(), BlockSpread::tamperedText))
+                        "some best chain contains a tampered block; judges each arrival of one; never vacuous",
+                        (run, shared) -> tampering(shared.of(SPREAD), true))
                 .check(
                         "tips-agree",
-                        "nodes have accepted blocks, and their best chains end with the same block",
-                        run -> Condition.of(new BlockSpread(), spread -> spread.tipCount() == 1, BlockSpread::tipText))
+                        "a block was accepted, and all best chains end with the same block; judges all running nodes that have links; vacuous with one alone",
+                        (run, shared) -> tipsAgree(shared.of(SPREAD)))
                 .metric(spread("blocks.relayed", "blocks accepted as new tip from another node", BlockSpread::relayed))
                 .metric(spread(
                         "hops", "longest path of a block, from the first node that accepted it", BlockSpread::hopsMax))
@@ -131,7 +134,13 @@ public final class Bitcoin implements AlgorithmProvider {
                         "tampered.left",
                         "nodes whose best chain contains a tampered block at the end",
                         run -> run.tampered().size()))
-                .metric(spread("best-blocks", "distinct tips at the end", BlockSpread::tipCount))
+                .metric(SPREAD.metric(
+                        "best-blocks",
+                        COUNT,
+                        "distinct tips of the running nodes with links at the end",
+                        spread -> spread.nodes() == 0
+                                ? Measurement.NONE
+                                : Measurement.of(spread.nodes(), spread.tipCount())))
                 .narrator(BitcoinNarration.SENTENCES)
                 .appearances(BitcoinAppearances::new)
                 .serve(
@@ -154,6 +163,24 @@ public final class Bitcoin implements AlgorithmProvider {
 
     private static Transport<BitcoinMessage> transport(BitcoinNetwork network) {
         return Objects.requireNonNull(TRANSPORTS.get(network));
+    }
+
+    private static Condition tampering(BlockSpread spread, boolean isTaken) {
+        return Condition.reading(
+                        spread,
+                        any -> spread.tampered().isEmpty() != isTaken,
+                        BlockSpread::tamperedText,
+                        any -> Optional.empty())
+                .judging("tampered block", spread::tamperedArrivals);
+    }
+
+    private static Condition tipsAgree(BlockSpread spread) {
+        return Condition.reading(
+                        spread,
+                        any -> spread.hasAccepted() && spread.tipCount() == 1,
+                        BlockSpread::tipText,
+                        any -> Optional.empty())
+                .judging("node", () -> spread.nodes() < 2 ? 0 : spread.nodes());
     }
 
     private static MetricDefinition spread(String name, String doc, ToDoubleFunction<BlockSpread> number) {

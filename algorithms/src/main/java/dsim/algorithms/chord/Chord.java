@@ -27,6 +27,7 @@ import dsim.algorithms.chord.node.ChordNode;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Request;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.check.Linearizable;
 import dsim.check.Measurement;
@@ -126,27 +127,37 @@ public final class Chord implements AlgorithmProvider {
                 .requests(NodeRequests::new)
                 .check(
                         "one-ring",
-                        "one cycle; every live member is on it or leads to it",
-                        run -> new RingCheck(RingCheck::oneRing))
-                .check("ring-lost", "a live member has no live successor", run -> new RingCheck(RingCheck::ringLost))
-                .check("separate-rings", "there are several rings", run -> new RingCheck(RingCheck::separateRings))
+                        "one cycle; every live member is on it or leads to it; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        run -> new RingCheck(RingCheck::oneRing).covering(run.nodes(), Linked.class::isInstance))
+                .check(
+                        "ring-lost",
+                        "a live member has no live successor; judges the members; vacuous with one alone",
+                        run -> new RingCheck(RingCheck::ringLost))
+                .check(
+                        "separate-rings",
+                        "there are several rings; judges the members; vacuous with one alone",
+                        run -> new RingCheck(RingCheck::separateRings))
                 .check(
                         "ordered-ring",
-                        "the ring passes all identifiers once",
-                        run -> new RingCheck(RingCheck::orderedRing))
+                        "the ring passes all identifiers once; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        run -> new RingCheck(RingCheck::orderedRing).covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "successors-right",
-                        "each member's successor is the next live member",
-                        run -> new RingCheck(RingCheck::successorsRight))
+                        "each member's successor is the next live member; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        run -> new RingCheck(RingCheck::successorsRight)
+                                .covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "keys-at-their-owner",
-                        "the owner of each entry holds it",
-                        run -> new RingCheck(RingCheck::keysAtTheirOwner))
+                        "the owner of each entry holds it; judges the entries; vacuous without one",
+                        run -> RingCheck.ofEntries())
                 .check(
                         "stable-base",
-                        "r + 1 members have never left, as the corrected protocol requires",
+                        "r + 1 members have never left, as the corrected protocol requires; judges the first members; vacuous if there never were r + 1",
                         run -> new StableBase(run.config().successors()))
-                .check("lookups-right", "every lookup found the owner", run -> new LookupStatistics())
+                .check(
+                        "lookups-right",
+                        "every lookup found the owner; judges the finished lookups; vacuous without one",
+                        run -> new LookupStatistics())
                 .history(Linearizable.Model.MAP)
                 .answer(Chord::answer)
                 .metric(LOOKUPS.metric(

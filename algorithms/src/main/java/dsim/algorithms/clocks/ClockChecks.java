@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,7 @@ final class ClockChecks {
      *
      * @param maxDriftPpm the largest drift that the clients allow for
      */
-    static Condition withinBound(double maxDriftPpm) {
+    static Condition withinBound(List<Address> clients, double maxDriftPpm) {
         Map<String, TrueClocks.Reading> readings = new HashMap<>();
         Set<Address> claiming = new HashSet<>();
         Set<Address> references = new LinkedHashSet<>();
@@ -45,7 +46,12 @@ final class ClockChecks {
                                     .map(excess -> event.node().host() + " is " + excess);
                         },
                         () -> claiming.size() + " clocks are within their bounds")
-                .involving(() -> references);
+                .involving(() -> references)
+                .judging("clock", claiming::size)
+                .covering(
+                        clients,
+                        observation -> observation instanceof ClockRead read
+                                && read.claim().isPresent());
     }
 
     /** The other clock has drifted since it was read. */

@@ -53,8 +53,8 @@ public final class Clocks implements AlgorithmProvider {
                 .with(algorithm -> estimated(algorithm, CristianClient.Config::maxDrift))
                 .check(
                         "clocks-within-bound",
-                        "each corrected clock is as close to its server's as bound and drift allow",
-                        run -> ClockChecks.withinBound(run.config().maxDrift()))
+                        "each clock is as close to its server's as bound and drift allow; judges all running clients; vacuous if one has no correction",
+                        run -> ClockChecks.withinBound(run.nodes(), run.config().maxDrift()))
                 .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration.SENTENCES)
                 .live(
@@ -76,7 +76,10 @@ public final class Clocks implements AlgorithmProvider {
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, BerkeleyNode.Config::maxDrift))
                 .role("master", "the node that polls the others", Masters::new)
-                .check("one-master", "one live node polls the others", run -> new Masters())
+                .check(
+                        "one-master",
+                        "one live node polls the others; judges the masters; never vacuous",
+                        run -> new Masters())
                 .narrator(ClockNarration.SENTENCES)
                 .live(
                         "berkeley-node",
@@ -151,7 +154,7 @@ public final class Clocks implements AlgorithmProvider {
                 .revision(3, "the error is that of the estimates that were used", "clock.error")
                 .check(
                         "within-bound",
-                        "no estimate of another clock has a larger error than its bound",
+                        "no estimate of another clock has a larger error than its bound; judges the estimates; vacuous without one",
                         run -> new EstimateErrors(maxDrift.applyAsDouble(run.config())))
                 .metric(CLOCKS.metric(
                         "clock.bound",

@@ -20,11 +20,11 @@ final class CristianTheory {
     static Supplier<ImmutableList<String>> of(Deployment<CristianClient.Config> run, SharedAggregates shared) {
         double maxDrift = run.config().maxDrift();
         EstimateErrors estimates = shared.of(new Aggregate<>(() -> new EstimateErrors(maxDrift)));
-        Condition clocks = shared.of(new Aggregate<>(() -> ClockChecks.withinBound(maxDrift)));
+        Condition clocks = shared.of(new Aggregate<>(() -> ClockChecks.withinBound(run.nodes(), maxDrift)));
         boolean hasOneServer = run.groups().stream()
                 .allMatch(group -> group.config().server().equals(run.config().server()));
         return () -> estimates.holds() && estimates.errors().samples() > 0
-                ? statements(run, hasOneServer && clocks.holds())
+                ? statements(run, hasOneServer && clocks.holds() && !clocks.isVacuous())
                 : ImmutableList.of();
     }
 

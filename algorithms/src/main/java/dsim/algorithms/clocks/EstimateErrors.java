@@ -9,6 +9,7 @@ import dsim.algorithms.clocks.ClockObservation.Estimated;
 import dsim.algorithms.clocks.ClockObservation.GaveWay;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
@@ -125,6 +126,11 @@ public final class EstimateErrors implements Condition {
     @Override
     public boolean holds() {
         return outside.isEmpty();
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(estimates, "estimate"));
     }
 
     @Override

@@ -5,9 +5,11 @@ import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.BecameMaster;
 import dsim.algorithms.clocks.ClockObservation.GaveWay;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.check.RoleTracker;
 import dsim.trace.TraceEvent;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -38,6 +40,11 @@ final class Masters implements RoleTracker, Condition {
     @Override
     public ImmutableList<Address> involved() {
         return holders();
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(masters.size(), "master"));
     }
 
     @Override

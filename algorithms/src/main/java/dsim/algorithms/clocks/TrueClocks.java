@@ -1,6 +1,7 @@
 package dsim.algorithms.clocks;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
@@ -50,6 +51,9 @@ public final class TrueClocks implements TraceSink {
     private final Map<Address, Reading> latest = new TreeMap<>(SCENARIO_ORDER);
     private final Set<Address> corrected = new HashSet<>();
 
+    /** The hosts of the clocks that others follow. */
+    private final Set<String> references = new HashSet<>();
+
     /** Nodes that have restarted: their clocks do not count until they are corrected again. */
     private final Set<Address> restarted = new HashSet<>();
 
@@ -62,6 +66,7 @@ public final class TrueClocks implements TraceSink {
     public void on(TraceEvent event) {
         if (event.subject() instanceof ClockRead read) {
             Reading reading = reading(event, read);
+            read.claim().ifPresent(claim -> references.add(claim.other().host()));
             if (reading.isTrueTimeKnown() && !restarted.contains(event.node())) {
                 forget(event.node());
                 latest.put(event.node(), reading);
@@ -114,7 +119,9 @@ public final class TrueClocks implements TraceSink {
 
     /** {@code clock.bound}: how far each clock claims to be from another one at the end, and the largest of them. */
     Measurement bounds() {
-        return byNode(Reading::boundNanos);
+        return byNode(Reading::boundNanos)
+                .without(Iterables.filter(
+                        latest.keySet(), node -> !corrected.contains(node) && !references.contains(node.host())));
     }
 
     private Measurement byNode(ToDoubleFunction<Reading> nanos) {

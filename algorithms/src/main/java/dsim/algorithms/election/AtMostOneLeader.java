@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
@@ -79,6 +80,11 @@ public final class AtMostOneLeader implements Condition {
     }
 
     @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(leadership.statuses().size() < 2 ? 0 : leadership.takeovers(), "takeover"));
+    }
+
+    @Override
     public ImmutableList<Address> involved() {
         return leadership.holders();
     }
@@ -86,8 +92,12 @@ public final class AtMostOneLeader implements Condition {
     @Override
     public String explanation() {
         ImmutableList<Address> leaders = leadership.holders();
+        if (leadership.takeovers() == 0 || leadership.statuses().size() < 2) {
+            return leadership.takeovers() == 0 ? "no node ever led" : "one node was alone";
+        }
         return holds()
-                ? "two leaders for at most " + seconds(longestNanos) + " s; " + seconds(handoverNanos)
+                ? "a node took the lead " + Numbers.counted(leadership.takeovers(), "time")
+                        + "; two leaders for at most " + seconds(longestNanos) + " s; " + seconds(handoverNanos)
                         + " s are allowed for a handover"
                 : leadership.name(leaders.get(0)) + " and " + leadership.name(leaders.get(1)) + " both lead since "
                         + seconds(overlapSinceNanos) + " s; " + seconds(handoverNanos)

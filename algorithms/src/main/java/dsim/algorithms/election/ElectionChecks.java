@@ -6,12 +6,15 @@ import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.check.Condition;
+import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The conditions that a scenario can expect of elections. */
@@ -19,7 +22,7 @@ public final class ElectionChecks {
     private ElectionChecks() {}
 
     /**
-     * {@code leader-agreed}: one node leads and all live nodes know it. Paused nodes do not count as live.
+     * {@code leader-agreed}: one node leads and all live nodes know it. Paused nodes do not count as live, and one node alone is no agreement.
      *
      * @param state receives each event before the condition does
      */
@@ -35,12 +38,15 @@ public final class ElectionChecks {
                             Optional<Objection> objection = objection(leadership);
                             return objection.isPresent()
                                     ? explanation.of(objection.get())
-                                    : leadership.name(leadership.holders().get(0)) + " leads, and all "
-                                            + leadership.live() + " live nodes know it";
+                                    : leadership.name(leadership.holders().get(0))
+                                            + (leadership.live() == 1
+                                                    ? " leads, but is alone"
+                                                    : " leads, and all " + leadership.live() + " live nodes know it");
                         },
                         leadership -> objection(leadership)
                                 .map(objection -> objection.member().node()))
-                .involving(state::holders);
+                .involving(state::holders)
+                .judging("node", () -> state.live() < 2 ? 0 : state.live());
     }
 
     /**
@@ -120,43 +126,54 @@ public final class ElectionChecks {
                             };
                         },
                         leadership -> leadership.holders().stream().skip(1).findFirst())
-                .involving(state::holders);
+                .involving(state::holders)
+                .judging("node", state::live);
     }
 
     /** {@code lower-never-leads}: no node follows a node that it wins against. */
     static Condition lowerNeverLeads() {
         Map<Address, Joined> joined = new HashMap<>();
+        Set<Address> followers = new HashSet<>();
         return Condition.until(
-                event -> {
-                    if (event.subject() instanceof Joined member) {
-                        joined.put(event.node(), member);
-                    }
-                    Joined self = joined.get(event.node());
-                    return event.subject() instanceof AcceptedLeader accepted
-                                    && self != null
-                                    && self.order().isAbove(self.self(), accepted.leader())
-                            ? Optional.of(event.node().host() + " (" + self.self() + ") follows " + accepted.leader()
-                                    + ", which is below it ("
-                                    + self.order().name().toLowerCase(Locale.ROOT) + " wins)")
-                            : Optional.empty();
-                },
-                () -> "no node follows a lower one");
+                        event -> {
+                            if (event.subject() instanceof Joined member) {
+                                joined.put(event.node(), member);
+                            }
+                            Joined self = joined.get(event.node());
+                            if (self != null && event.subject() instanceof AcceptedLeader) {
+                                followers.add(event.node());
+                            }
+                            return event.subject() instanceof AcceptedLeader accepted
+                                            && self != null
+                                            && self.order().isAbove(self.self(), accepted.leader())
+                                    ? Optional.of(
+                                            event.node().host() + " (" + self.self() + ") follows " + accepted.leader()
+                                                    + ", which is below it ("
+                                                    + self.order().name().toLowerCase(Locale.ROOT) + " wins)")
+                                    : Optional.empty();
+                        },
+                        () -> followers.isEmpty()
+                                ? "no node followed a leader"
+                                : Numbers.counted(followers.size(), "node")
+                                        + " followed a leader, and none a lower one")
+                .judging("node", followers::size);
     }
 
     /** {@code election-restarted}: an election timed out and was repeated; meant for {@code sometimes}. */
     static Condition electionRestarted() {
         List<Address> restarted = new ArrayList<>();
         return Condition.of(
-                event -> {
-                    if (event.subject() instanceof ElectionRestarted) {
-                        restarted.add(event.node());
-                    }
-                },
-                any -> !restarted.isEmpty(),
-                any -> restarted.isEmpty()
-                        ? "no node restarted its election"
-                        : restarted.get(restarted.size() - 1).host() + " restarted its election, the last of "
-                                + restarted.size() + " restarts",
-                any -> restarted.stream().reduce((first, second) -> second));
+                        event -> {
+                            if (event.subject() instanceof ElectionRestarted) {
+                                restarted.add(event.node());
+                            }
+                        },
+                        any -> !restarted.isEmpty(),
+                        any -> restarted.isEmpty()
+                                ? "no node restarted its election"
+                                : restarted.get(restarted.size() - 1).host() + " restarted its election, the last of "
+                                        + restarted.size() + " restarts",
+                        any -> restarted.stream().reduce((first, second) -> second))
+                .judging("restart", restarted::size);
     }
 }

@@ -37,23 +37,24 @@ public final class ElectionDescription {
                 .role("leader", "a live node that considers itself the leader", LEADERSHIP)
                 .check(
                         "at-most-one-leader",
-                        "never two live leaders for longer than a handover takes",
+                        "never two live leaders for longer than a handover takes; judges each takeover; vacuous without a leader or a second member",
                         (run, shared) -> new AtMostOneLeader(shared.of(LEADERSHIP), longest(run, handoverWithin)))
                 .check(
                         "leader-agreed",
-                        "one node leads and all live nodes know it",
-                        (run, shared) -> ElectionChecks.leaderAgreed(shared.of(LEADERSHIP)))
+                        "one node leads and all live nodes know it; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        (run, shared) -> ElectionChecks.leaderAgreed(shared.of(LEADERSHIP))
+                                .covering(run.nodes(), ElectionObservation.Joined.class::isInstance))
                 .check(
                         "lower-never-leads",
-                        "no node follows a node that it wins against",
+                        "no node follows a node that it wins against; judges the followers; vacuous without one",
                         run -> ElectionChecks.lowerNeverLeads())
                 .check(
                         "election-restarted",
-                        "an election timed out and was repeated",
+                        "an election timed out and was repeated; judges all restarts; never vacuous",
                         run -> ElectionChecks.electionRestarted())
                 .check(
                         "two-leaders",
-                        "two live nodes lead at once",
+                        "two live nodes lead at once; judges the running members; never vacuous",
                         (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)))
                 .appearances(run -> new ElectionAppearances())
                 .report("elections", run -> new ElectionTable(counted))

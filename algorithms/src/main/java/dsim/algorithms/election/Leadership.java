@@ -33,6 +33,7 @@ public final class Leadership implements RoleTracker {
     private final Set<ProcessId> ids = new HashSet<>();
 
     private int live;
+    private long takeovers;
     private ImmutableList<Address> holders = ImmutableList.of();
 
     @Override
@@ -145,6 +146,11 @@ public final class Leadership implements RoleTracker {
         return outsider().map(ProcessId::toString);
     }
 
+    /** How often a node has become a leader. */
+    long takeovers() {
+        return takeovers;
+    }
+
     int live() {
         return live;
     }
@@ -183,6 +189,7 @@ public final class Leadership implements RoleTracker {
                 leadingSinceNanos.remove(event.node());
             } else {
                 leadingSinceNanos.put(event.node(), event.timeNanos());
+                takeovers++;
             }
             holders = ImmutableList.copyOf(leadingSinceNanos.keySet());
         }

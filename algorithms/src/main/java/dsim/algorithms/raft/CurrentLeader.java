@@ -86,7 +86,8 @@ final class CurrentLeader implements RoleTracker {
                         any -> leaders.size() == 1 && !isLeaderless(),
                         CurrentLeader::explanation,
                         any -> Optional.empty())
-                .involving(this::holders);
+                .involving(this::holders)
+                .judging("leader", leaders::size);
     }
 
     private String explanation() {

@@ -74,15 +74,15 @@ public final class Raft implements AlgorithmProvider {
                 .timeout("raft.leaderless", config -> config.electionTimeout().high())
                 .check(
                         "has-leader",
-                        "the leader of the highest term is running",
+                        "the leader of the highest term is running; judges that leader; never vacuous",
                         (run, shared) -> shared.of(LEADER).exists())
                 .check(
                         "one-leader-per-term",
-                        "no two nodes lead in the same term",
+                        "no two nodes lead in the same term; judges the terms with a leader; vacuous without one",
                         run -> RaftChecks.oneLeaderPerTerm())
                 .check(
                         "logs-agree",
-                        "no two nodes commit different entries at the same index",
+                        "no two nodes commit different entries at the same index; judges the entries that were committed twice; vacuous without one",
                         run -> RaftChecks.logsAgree())
                 .appearances(RaftAppearances::new)
                 .narrator(new Sentences()

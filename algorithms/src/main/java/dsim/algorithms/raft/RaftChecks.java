@@ -4,11 +4,14 @@ import dsim.actor.Address;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.check.Condition;
+import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The conditions that a scenario can expect of Raft nodes. Figure 3 of the paper names them. */
 final class RaftChecks {
@@ -32,20 +35,28 @@ final class RaftChecks {
                             return Optional.of(first.host() + " and "
                                     + event.node().host() + " have both led term " + leader.term());
                         },
-                        () -> "terms with a leader: " + leaders.size())
-                .involving(() -> rivals);
+                        () -> Numbers.counted(leaders.size(), "term") + " had a leader")
+                .involving(() -> rivals)
+                .judging("term", leaders::size);
     }
 
     /** State machine safety: no two nodes commit different entries at the same index. */
     static Condition logsAgree() {
         Map<Integer, Committed> entries = new HashMap<>();
+        Set<Integer> compared = new HashSet<>();
         return Condition.until(
-                event -> event.subject() instanceof Committed entry
-                        ? Optional.ofNullable(entries.putIfAbsent(entry.index(), entry))
-                                .filter(first -> !first.equals(entry))
-                                .map(first -> event.node().host() + " committed '" + entry.command() + "' as entry "
-                                        + entry.index() + ", which was '" + first.command() + "'")
-                        : Optional.empty(),
-                () -> "entries committed: " + entries.size());
+                        event -> {
+                            if (!(event.subject() instanceof Committed entry)) {
+                                return Optional.empty();
+                            }
+                            Optional<Committed> earlier =
+                                    Optional.ofNullable(entries.putIfAbsent(entry.index(), entry));
+                            earlier.ifPresent(any -> compared.add(entry.index()));
+                            return earlier.filter(first -> !first.equals(entry))
+                                    .map(first -> event.node().host() + " committed '" + entry.command() + "' as entry "
+                                            + entry.index() + ", which was '" + first.command() + "'");
+                        },
+                        () -> "entries that were committed more than once: " + compared.size())
+                .judging("entry", compared::size);
     }
 }

@@ -111,7 +111,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         Downloads::seeding))
                 .check(
                         "no-piece-lost",
-                        "every piece is stored by a peer that is present",
+                        "every piece is stored by a peer that is present; judges all pieces; vacuous until a peer with the file has joined",
                         run -> new NoPieceLost(Distribution.ofSwarm(run)))
                 .observedTheory((run, shared) -> SwarmTheory.ofSwarm(run, shared.of(DOWNLOADS)))
                 .build();
@@ -143,11 +143,12 @@ public final class BitTorrent implements AlgorithmProvider {
         algorithm
                 .check(
                         nodes + "-complete",
-                        "all " + nodes + " have received the file",
+                        "all " + nodes + " have received the file; judges all that need it; vacuous without one",
                         run -> distribution.apply(run).isComplete())
                 .check(
                         nodes + "-within-bandwidth",
-                        "none of the " + nodes + " has the file earlier than the bandwidths allow",
+                        "none of the " + nodes
+                                + " has the file earlier than the bandwidths allow; judges the finished downloads; vacuous without one",
                         run -> new LowerBound(distribution.apply(run)))
                 .metric(DOWNLOADS.metric(
                         "distribution.time",

@@ -4,8 +4,10 @@ import dsim.actor.Address;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** Every client that asked has an answer: {@code answered}. */
@@ -27,6 +29,11 @@ final class Answers implements Condition {
     @Override
     public boolean holds() {
         return !asked.isEmpty() && answered.size() == asked.size();
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(asked.size(), "client"));
     }
 
     @Override

@@ -85,7 +85,10 @@ public final class Uppercase implements AlgorithmProvider {
                 .revision(3, "a client stops reading an answer above 65,536 characters")
                 .requests(TextRequests::new)
                 .report("clients", ClientOutcomes::new)
-                .check("answered", "every client has an answer", run -> new Answers())
+                .check(
+                        "answered",
+                        "every client has an answer; judges the clients that have asked; never vacuous",
+                        run -> new Answers())
                 .narrator(SENTENCES)
                 .live(
                         "uppercase",

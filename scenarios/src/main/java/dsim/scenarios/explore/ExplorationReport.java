@@ -87,9 +87,11 @@ public final class ExplorationReport {
         if (result.found().isPresent()) {
             return Status.FAIL;
         }
-        return result.isComplete() && total(Search.Level::undecided) < total(Search.Level::runs)
-                ? Status.PASS
-                : Status.INCONCLUSIVE;
+        if (total(Search.Level::runs) > 0
+                && total(Search.Level::undecided) + total(Search.Level::vacuous) == total(Search.Level::runs)) {
+            return Status.VACUOUS;
+        }
+        return result.isComplete() ? Status.PASS : Status.INCONCLUSIVE;
     }
 
     private String summary(boolean isInterrupted) {
@@ -214,7 +216,7 @@ public final class ExplorationReport {
                     + "passes once it is true; 'finally' checks the end");
         }
         if (total(Search.Level::undecided) > 0) {
-            notes.add("undecided: a check was never evaluated, or the run ended before its deadline");
+            notes.add("undecided: a check had too little to judge, or the run ended before its deadline");
         }
         if (total(Search.Level::vacuous) > 0) {
             notes.add("vacuous: a fault had no effect"

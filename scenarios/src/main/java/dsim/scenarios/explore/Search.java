@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Sets;
+import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -36,7 +37,7 @@ public final class Search {
      * The runs with the same number of deviations.
      *
      * @param undecided how many of them passed although a check was never decided
-     * @param vacuous how many of them passed although a fault had no effect
+     * @param vacuous how many of the others had a fault without an effect
      */
     public record Level(int deviations, long runs, long undecided, long vacuous) {
 
@@ -45,7 +46,7 @@ public final class Search {
                     deviations,
                     runs + 1,
                     undecided + (run.isUndecided() ? 1 : 0),
-                    vacuous + (run.outcome() == Status.VACUOUS ? 1 : 0));
+                    vacuous + (run.outcome() == Status.VACUOUS && !run.isUndecided() ? 1 : 0));
         }
     }
 
@@ -171,8 +172,7 @@ public final class Search {
     }
 
     private static boolean isUndecided(RunResult result) {
-        return result.outcome() != Status.FAIL
-                && result.verdicts().stream().anyMatch(verdict -> verdict.evaluated() == 0);
+        return result.outcome() != Status.FAIL && result.verdicts().stream().anyMatch(Verdict::isVacuous);
     }
 
     private void count(Run run) {

@@ -7,6 +7,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.check.Property;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -95,8 +96,8 @@ final class LateReleases implements Condition {
     }
 
     @Override
-    public boolean isVacuous() {
-        return exclusion.isVacuous();
+    public Optional<Judged> judged() {
+        return exclusion.judged();
     }
 
     @Override

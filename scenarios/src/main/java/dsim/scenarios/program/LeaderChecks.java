@@ -3,8 +3,10 @@ package dsim.scenarios.program;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,7 +16,23 @@ final class LeaderChecks {
 
     private LeaderChecks() {}
 
-    static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
+    /**
+     * The condition {@code leader-agreed}.
+     *
+     * @param members the nodes that have rules for their leader
+     */
+    static Condition agreed(Leaders state, ProgramSettings.Edition edition, List<Address> members) {
+        Condition agreed = agreed(state, edition);
+        return edition.isAtLeast(ProgramSettings.Edition.FOURTH)
+                ? agreed.judging("node", () -> state.voters() < 2 ? 0 : state.voters())
+                        .covering(
+                                members,
+                                observation -> observation instanceof ProgramObservation.KnowsLeader
+                                        || observation instanceof ProgramObservation.Exited)
+                : agreed;
+    }
+
+    private static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
         Predicate<Leaders> isSettled = leaders -> edition != ProgramSettings.Edition.FIRST && leaders.haveAllExited();
         Function<Leaders, Optional<Leaders.Objection>> objection = leaders -> isSettled.test(leaders)
                 ? leaders.objectionAtExit()
@@ -30,13 +48,15 @@ final class LeaderChecks {
                         .map(Leaders.Objection::text)
                         .orElseGet(() -> isSettled.test(leaders)
                                 ? "all programs knew the same leader when they exited"
-                                : leaders.description() + ", and all live nodes know it"),
+                                : leaders.description()
+                                        + (leaders.voters() < 2 ? ", but is alone" : ", and all live nodes know it")),
                 leaders -> objection.apply(leaders).map(Leaders.Objection::node));
     }
 
     static Condition two(Leaders state) {
         return Condition.reading(
-                state, leaders -> second(leaders).isPresent(), Leaders::description, LeaderChecks::second);
+                        state, leaders -> second(leaders).isPresent(), Leaders::description, LeaderChecks::second)
+                .judging("node", state::voters);
     }
 
     static Condition atMostOne(Leaders leaders, Deployment<ProgramSettings> run) {
@@ -81,8 +101,8 @@ final class LeaderChecks {
         }
 
         @Override
-        public boolean isVacuous() {
-            return needsLeader && !leaders.hasHadLeader();
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(leaders.leaders(), "leader")).filter(any -> needsLeader);
         }
 
         @Override

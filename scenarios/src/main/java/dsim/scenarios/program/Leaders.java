@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.check.RoleTracker;
@@ -46,7 +47,7 @@ final class Leaders implements RoleTracker {
 
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
-    private boolean hasHadLeader;
+    private final Set<Address> haveLed = new HashSet<>();
 
     @Override
     public void on(TraceEvent event) {
@@ -64,7 +65,7 @@ final class Leaders implements RoleTracker {
         String leader = accepted.get(node);
         if (leader != null && !paused.contains(node) && isSelf(leader, node)) {
             leadingSinceNanos.putIfAbsent(node, event.timeNanos());
-            hasHadLeader = true;
+            haveLed.add(node);
         } else {
             leadingSinceNanos.remove(node);
         }
@@ -210,9 +211,14 @@ final class Leaders implements RoleTracker {
         return Optional.empty();
     }
 
-    /** Whether a node has led at some time. */
-    boolean hasHadLeader() {
-        return hasHadLeader;
+    /** The number of nodes that have led at some time. */
+    int leaders() {
+        return haveLed.size();
+    }
+
+    /** The number of nodes whose leaders are compared: the running ones, and those that have finished. */
+    int voters() {
+        return Sets.difference(accepted.keySet(), paused).size() + exited.size();
     }
 
     /** Whether the election is over, because its programs have ended. */

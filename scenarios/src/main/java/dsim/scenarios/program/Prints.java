@@ -7,7 +7,9 @@ import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.check.Trigger;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +29,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     public static final String DOC =
             "a program has printed a matching line; 'each' demands it of a whole group, 'times' "
-                    + "several times, and 'never-prints' is the opposite";
+                    + "several times, and 'never-prints' is the opposite; judges all lines of these nodes; only 'never-prints' is vacuous without one";
 
     private static final int NEAREST = 3;
 
@@ -70,6 +72,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         private Copies<Address> copies = new Copies<>();
         private Optional<Address> printer = Optional.empty();
         private String line = "";
+        private long lines;
 
         Matches(ProgramSettings.Edition edition, Optional<Trigger> since) {
             this.edition = edition;
@@ -103,7 +106,9 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             Address counted = who == Who.EACH ? by : TraceEvent.noNode();
             if (count(counted) >= times || !(nodes.isEmpty() || nodes.contains(by))) {
                 return;
-            } else if (sought.isIn(text)) {
+            }
+            lines++;
+            if (sought.isIn(text)) {
                 counts.merge(counted, copies.isNew(file, by) ? 1 : 0, Integer::sum);
                 printer = Optional.of(by);
                 line = text;
@@ -133,6 +138,12 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         }
 
         @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(lines, "line"))
+                    .filter(any -> edition.isAtLeast(ProgramSettings.Edition.FOURTH));
+        }
+
+        @Override
         public String explanation() {
             return lacking()
                     .map(this::shortfall)
@@ -141,11 +152,14 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         }
 
         private String shortfall(Address counted) {
-            String lines =
+            if (who == Who.NONE && count(counted) == 0) {
+                return lines == 0 ? "no line was printed at all" : "no such line among " + Numbers.grouped(lines);
+            }
+            String found =
                     count(counted) == 0 ? "no such line" : "only " + count(counted) + " of " + times + " such lines";
             return (who == Who.EACH
-                            ? counted.host() + " printed " + lines
-                            : lines + (count(counted) > 1 ? " were" : " was") + " printed")
+                            ? counted.host() + " printed " + found
+                            : found + (count(counted) > 1 ? " were" : " was") + " printed")
                     + (who == Who.NONE || count(counted) > 0
                             ? ""
                             : nearest(counted).clause("line"));

@@ -37,7 +37,9 @@ public final class ProgramAlgorithm {
 
     /** The check that every scenario with programs has. */
     public static final CheckDefinition<ProgramSettings> NO_EXCEPTION = new CheckDefinition<>(
-            Programs.NO_EXCEPTION, "no thread of a program ends with an exception", (run, shared) -> noException(run));
+            Programs.NO_EXCEPTION,
+            "no thread of a program ends with an exception; judges all programs; never vacuous",
+            (run, shared) -> noException(run));
 
     private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
 
@@ -59,32 +61,32 @@ public final class ProgramAlgorithm {
                     .role("leader", "a live node whose last matching line says that it leads", LEADERS)
                     .check(
                             "leader-agreed",
-                            "one node leads and all live nodes know it",
+                            "one node leads and all live nodes know it; judges all running nodes with a rule for 'leader'; vacuous with one alone, or with one that has named none",
                             (run, shared) -> LeaderChecks.agreed(
-                                    shared.of(LEADERS), run.config().edition()))
+                                    shared.of(LEADERS), run.config().edition(), reporting(WatchRule.Key.LEADER, run)))
                     .check(
                             "at-most-one-leader",
-                            "never two live leaders for longer than 'handover'",
+                            "never two live leaders for longer than 'handover'; judges the nodes that have led; vacuous without one",
                             (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run))
                     .check(
                             "two-leaders",
-                            "two live nodes lead at once",
+                            "two live nodes lead at once; judges the running nodes; never vacuous",
                             (run, shared) -> LeaderChecks.two(shared.of(LEADERS)))
                     .check(
                             "agreement",
-                            "no two decisions for a key differ, also after a restart",
+                            "no two decisions for a key differ, also after a restart; judges all decisions; vacuous unless two nodes decide for one key",
                             run -> Property.agreement())
                     .check(
                             "same-order",
-                            "no two nodes deliver two messages in different orders",
+                            "no two nodes deliver two messages in different orders; judges all deliveries; vacuous unless two nodes deliver the same two",
                             run -> Property.sameOrder())
                     .check(
                             "exactly-once",
-                            "every node that stayed up has delivered, once, what any node has delivered",
+                            "every node that stayed up has delivered, once, what any node has delivered; judges the delivered messages; vacuous without one",
                             run -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run)))
                     .check(
                             "mutual-exclusion",
-                            "no lock ever has two holders; a crash releases it",
+                            "no lock ever has two holders; a crash releases it; judges all acquisitions; vacuous unless a lock changes its holder",
                             run -> run.config().edition().isAtLeast(ProgramSettings.Edition.THIRD)
                                     ? new LateReleases()
                                     : Property.mutualExclusion())

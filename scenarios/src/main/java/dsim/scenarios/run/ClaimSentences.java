@@ -4,15 +4,15 @@ import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Numbers;
 import dsim.scenarios.model.ExpectationSpec;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The sentences that the checks of a scenario carry as {@code says}. */
 final class ClaimSentences {
 
-    /** The explanation of an {@code eventually} that has held after each of its triggers. */
-    private static final Pattern WORST_CASE = Pattern.compile("worst case ([0-9]+) ms after the \\S+");
+    private static final MathContext UPPER_BOUND = new MathContext(4, RoundingMode.CEILING);
 
     private ClaimSentences() {}
 
@@ -23,12 +23,21 @@ final class ClaimSentences {
         for (int i = 0; i < claims.size() && result.verdicts().size() == claims.size(); i++) {
             ExpectationSpec claim = claims.get(i);
             Verdict verdict = result.verdicts().get(i);
-            if (!claim.says().isEmpty() && verdict.holds() && verdict.evaluated() > 0) {
+            if (!claim.says().isEmpty() && verdict.holds() && !verdict.isVacuous()) {
                 value(claim, verdict, result)
-                        .ifPresent(value -> sentences.add(claim.says().replace("{value}", value)));
+                        .ifPresent(value ->
+                                sentences.add(claim.says().replace("{value}", value) + evidence(claim, verdict)));
             }
         }
         return sentences.build();
+    }
+
+    /** A sentence that no violation was seen is followed by what was examined. */
+    private static String evidence(ExpectationSpec claim, Verdict verdict) {
+        boolean isSafety = claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History;
+        return isSafety && verdict.judged().isPresent() && !claim.says().contains("{value}")
+                ? " (" + RunReport.explanation(verdict) + ".)"
+                : "";
     }
 
     private static Optional<String> value(ExpectationSpec claim, Verdict verdict, RunResult result) {
@@ -36,10 +45,9 @@ final class ClaimSentences {
             return Optional.ofNullable(result.metrics().get(atEnd.measure().name()))
                     .map(ClaimSentences::quantity);
         } else if (claim instanceof ExpectationSpec.Eventually) {
-            Matcher worst = WORST_CASE.matcher(verdict.explanation());
-            return worst.matches()
-                    ? Optional.of(Numbers.seconds(Long.parseLong(worst.group(1)) / 1e3))
-                    : Optional.empty();
+            return verdict.worstCase()
+                    .map(time -> BigDecimal.valueOf(time.toNanos(), 9).round(UPPER_BOUND))
+                    .map(seconds -> Numbers.seconds(seconds.doubleValue()));
         }
         return Optional.of(RunReport.explanation(verdict));
     }

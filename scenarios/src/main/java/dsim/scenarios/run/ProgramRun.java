@@ -5,9 +5,12 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dsim.algorithm.MetricDefinition;
+import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Answer;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
@@ -40,6 +43,9 @@ final class ProgramRun implements TraceSink {
     private final List<Checker.Line> lines = new ArrayList<>();
     private final LocalTraffic traffic = new LocalTraffic();
     private boolean hasRaised;
+
+    /** How many lines and messages a checker gets. */
+    private long activity;
 
     private ProgramRun(Scenario scenario, Programs programs) {
         this.programs = programs;
@@ -74,6 +80,8 @@ final class ProgramRun implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
+        activity +=
+                event.kind() == TraceEvent.Kind.SEND || event.subject() instanceof ProgramObservation.Output ? 1 : 0;
         hasRaised |= event.subject() instanceof ProgramObservation.Raised;
         if (hasChecker && event.subject() instanceof ProgramObservation.Output output) {
             lines.add(new Checker.Line(event.timeNanos(), event.node().host(), output.line()));
@@ -82,21 +90,15 @@ final class ProgramRun implements TraceSink {
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
-        return STATE_CHANGES;
+        return Sets.immutableEnumSet(Sets.union(STATE_CHANGES, ImmutableSet.of(TraceEvent.Kind.SEND)));
     }
 
     private RunResult completed(RunResult result) {
         Programs.Findings findings = programs.findings();
-        boolean needsEvidence = findings.edition().isAtLeast(ProgramSettings.Edition.THIRD);
-        ImmutableList<Verdict> verdicts = checked(result).stream()
-                .map(each -> Claim.marked(each, needsEvidence && each.evaluated() == 0, each.isVerbatim()))
-                .collect(ImmutableList.toImmutableList());
-        boolean lacksEvidence = needsEvidence
-                ? verdicts.stream().anyMatch(verdict -> verdict.evaluated() == 0)
-                : findings.counts().containsKey(Programs.UNMATCHED_RULES);
-        Status outcome = !verdicts.stream().allMatch(Verdict::holds)
-                ? Status.FAIL
-                : lacksEvidence ? Status.VACUOUS : result.outcome();
+        ImmutableList<Verdict> verdicts = ImmutableList.copyOf(checked(result));
+        boolean hasIdleRule = !findings.edition().isAtLeast(ProgramSettings.Edition.THIRD)
+                && findings.counts().containsKey(Programs.UNMATCHED_RULES);
+        Status outcome = Claim.outcome(verdicts, hasIdleRule || result.outcome() == Status.VACUOUS);
         SortedMap<String, Measured> metrics = new TreeMap<>(result.metrics());
         findings.counts()
                 .forEach((name, count) -> metrics.put(
@@ -148,18 +150,13 @@ final class ProgramRun implements TraceSink {
                 verdicts.set(i, Claim.marked(verdicts.get(i), true, true));
             } else if (checker.isPresent()) {
                 Checker.Result said = call(checker.get(), result);
-                verdicts.set(
-                        i,
-                        new Verdict(
-                                verdicts.get(i).name(),
-                                said.status() != Status.FAIL,
-                                said.status() == Status.VACUOUS ? 0 : 1,
-                                result.virtualNanos(),
-                                TraceEvent.noNode(),
-                                said.status() == Status.PASS ? "it accepted the run" : said.reason(),
-                                Optional.empty(),
-                                ImmutableList.of(),
-                                true));
+                Judged judged = new Judged(said.status() == Status.VACUOUS ? 0 : activity, "line or message");
+                String reason = said.status() == Status.PASS
+                        ? "it accepted the run; lines and messages: " + Numbers.grouped(activity)
+                        : said.reason();
+                Verdict verdict = Verdict.of(
+                        verdicts.get(i).name(), said.status() != Status.FAIL, judged, result.virtualNanos(), reason);
+                verdicts.set(i, Claim.marked(verdict, false, true));
             }
         }
         return verdicts;

@@ -13,10 +13,10 @@ import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
 import dsim.document.Section;
+import dsim.document.Status;
 import dsim.document.Table;
 import dsim.reports.print.PlainText;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +68,7 @@ final class RunAnswer {
         if (count("tcp.retransmissions") > 0) {
             sentences.add("TCP repeats " + Numbers.counted((long) count("tcp.retransmissions"), "segment") + ".");
         }
-        if (Arrays.stream(ClientRequest.Outcome.values()).anyMatch(outcome -> result.requests(outcome) > 0)) {
+        if (result.requests(ClientRequest.Outcome.REFUSED) + result.requests(ClientRequest.Outcome.UNANSWERED) > 0) {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
         return new Answer(sentences.addAll(ofChecks).addAll(failures()).build(), evidence.build());
@@ -89,9 +89,10 @@ final class RunAnswer {
                         ImmutableList.of())));
     }
 
+    /** The checks that keep the run from passing. */
     private ImmutableList<String> failures() {
         return result.verdicts().stream()
-                .filter(verdict -> !verdict.holds())
+                .filter(verdict -> result.outcome() == Status.FAIL ? !verdict.holds() : verdict.isVacuous())
                 .limit(FAILURES_MAX)
                 .map(this::failure)
                 .collect(ImmutableList.toImmutableList());
@@ -154,7 +155,7 @@ final class RunAnswer {
     private Table passedChecks() {
         int room = phrases.size() > MOMENTS_MAX / 2 ? 0 : CHECKS_MAX;
         List<Verdict> passed = result.verdicts().stream()
-                .filter(verdict -> verdict.holds() && verdict.evaluated() > 0)
+                .filter(verdict -> verdict.holds() && !verdict.isVacuous())
                 .limit(room)
                 .toList();
         return Table.of("", "", passed)
@@ -205,7 +206,8 @@ final class RunAnswer {
 
     private String failure(Verdict verdict) {
         String cause = RunReport.explanation(verdict).strip();
-        return "The check '" + verdict.name() + "' fails at " + story.time(verdict.atNanos()) + ": " + cause
+        return "The check '" + verdict.name() + "' "
+                + (verdict.holds() ? "is vacuous" : "fails at " + story.time(verdict.atNanos())) + ": " + cause
                 + (cause.endsWith(".") ? "" : ".");
     }
 }

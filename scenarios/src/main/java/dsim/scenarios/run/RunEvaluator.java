@@ -28,7 +28,6 @@ import dsim.check.RoleTracker;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Section;
-import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
@@ -48,7 +47,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -69,7 +67,7 @@ public final class RunEvaluator {
     /** The sinks that evaluate the state before an event. */
     private final List<TraceSink> deadlines = new ArrayList<>();
 
-    private final SharedAggregates views = new SharedAggregates();
+    private final SharedAggregates views = new SharedAggregates(this::groups);
     private final Map<String, ReportObserver> observers = new LinkedHashMap<>();
 
     private final List<Supplier<ImmutableList<String>>> theories = new ArrayList<>();
@@ -207,14 +205,9 @@ public final class RunEvaluator {
                     atEnd.min(),
                     atEnd.max(),
                     value -> ClaimText.observed(value, atEnd.measure().unit()));
-            return new Claim(bound, verdict -> false, false);
+            return new Claim(bound, scenario.hasPrograms());
         } else if (spec instanceof ExpectationSpec.History history) {
-            Linearizable check = new Linearizable(name, history.model());
-            boolean isOfPrograms = scenario.hasPrograms(); // among actors, an empty history is a failure
-            return new Claim(
-                    check,
-                    verdict -> check.isEmpty() ? isOfPrograms : !check.hasAnsweredRead() || verdict.evaluated() == 0,
-                    isOfPrograms);
+            return new Claim(new Linearizable(name, history.model()), scenario.hasPrograms());
         }
         throw new AssertionError("unhandled: " + spec);
     }
@@ -223,13 +216,19 @@ public final class RunEvaluator {
         Condition condition = check.condition(deployment(check.algorithm()), views);
         return new Claim(
                 expectation.apply(condition),
-                verdict -> condition.isVacuous(),
                 ProgramConfig.class.isAssignableFrom(check.algorithm().config()));
     }
 
     @SuppressWarnings("unchecked") // an algorithm and its deployment have the same configuration type
     private <C extends Record> Deployment<C> deployment(Algorithm<C, ?, ?> algorithm) {
         return (Deployment<C>) deployments.computeIfAbsent(algorithm, scenario::deployment);
+    }
+
+    private List<? extends Deployment.NodeGroup<?>> groups(Class<?> config) {
+        return scenario.algorithms().stream()
+                .filter(algorithm -> algorithm.config().equals(config))
+                .flatMap(algorithm -> deployment(algorithm).groups().stream())
+                .toList();
     }
 
     /** Roles with the same name are one role, even if they belong to different algorithms. */
@@ -279,11 +278,9 @@ public final class RunEvaluator {
         abort.map(Abort::verdict).ifPresent(all::add);
         ImmutableList<Verdict> verdicts = all.build();
         ImmutableSortedMap<String, Measured> measured = measured();
-        boolean lacksFacts = IntStream.range(0, claims.size())
-                .anyMatch(i -> claims.get(i).isVacuous().test(verdicts.get(i)));
         return new RunResult(
                 scenario,
-                outcome(verdicts, lacksFacts || ledger.isVacuous() || ledger.isIdleFrom(firstRandomFault)),
+                Claim.outcome(verdicts, ledger.isVacuous() || ledger.isIdleFrom(firstRandomFault)),
                 digest.hex(),
                 digest.checkpoints(),
                 endNanos,
@@ -331,13 +328,6 @@ public final class RunEvaluator {
 
     private <C extends Record> Supplier<ImmutableList<String>> theory(Algorithm<C, ?, ?> algorithm) {
         return algorithm.theory(deployment(algorithm), views);
-    }
-
-    private static Status outcome(ImmutableList<Verdict> verdicts, boolean isVacuous) {
-        if (!verdicts.stream().allMatch(Verdict::holds)) {
-            return Status.FAIL;
-        }
-        return isVacuous ? Status.VACUOUS : Status.PASS;
     }
 
     private ImmutableSortedMap<String, Measured> measured() {

@@ -5,9 +5,11 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
+import dsim.check.Judged;
 import dsim.check.Property;
 import dsim.check.Requests;
 import dsim.check.Verdict;
@@ -174,7 +176,7 @@ public final class RunReport {
                 .filter(each -> !(each instanceof Answer))
                 .forEach(all::add);
         all.add(metrics());
-        all.add(DeprecatedFields.of(result));
+        all.add(judged(), DeprecatedFields.of(result));
         charts.stream().filter(Chart.class::isInstance).forEach(all::add);
         if (world == World.SIMULATED) {
             all.add(new Paragraphs("theory", "Theory", result.theory()));
@@ -244,12 +246,9 @@ public final class RunReport {
         int all = result.verdicts().size();
         long failed =
                 result.verdicts().stream().filter(verdict -> !verdict.holds()).count();
-        int untested = Warnings.untested(result.verdicts()).size();
+
         return unreachable.orElseGet(() -> switch (result.outcome()) {
-            case PASS ->
-                untested > 0
-                        ? "no check failed, but " + untested + " of " + all + " had nothing to judge"
-                        : all == 0 ? "there are no checks" : "all checks passed (" + all + ")";
+            case PASS -> all == 0 ? "there are no checks" : "all checks passed (" + all + ")";
             case FAIL -> failed + " of " + Numbers.counted(all, "check") + " failed";
             default ->
                 result.ledger().isVacuous()
@@ -259,14 +258,13 @@ public final class RunReport {
     }
 
     private String otherVacuity() {
-        return result.verdicts().stream()
-                .filter(verdict -> verdict.evaluated() == 0)
-                .findFirst()
-                .map(verdict -> "'" + verdict.name() + "' has no verdict (see the warnings)")
-                .orElse(
-                        result.metrics().containsKey(Programs.UNMATCHED_RULES)
-                                ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
-                                : "no random fault had an effect, so the run tested none; another seed draws others");
+        long vacuous = result.verdicts().stream().filter(Verdict::isVacuous).count();
+        if (vacuous > 0) {
+            return vacuous + " of " + Numbers.counted(result.verdicts().size(), "check") + " had too little to judge";
+        }
+        return result.metrics().containsKey(Programs.UNMATCHED_RULES)
+                ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
+                : "no random fault had an effect, so the run tested none; another seed draws others";
     }
 
     /** Why a run of a scenario may be vacuous, as a clause. */
@@ -440,19 +438,36 @@ public final class RunReport {
                 Column.words("name", "check"),
                 Column.numbers("at", "", ""),
                 Column.words("node", ""),
+                Column.words("vacuous", ""),
                 Column.below("says", "observed"));
         for (Verdict verdict : result.verdicts()) {
             table.row(
                     verdict.holds(),
-                    verdict.holds() && verdict.evaluated() == 0 ? "open" : verdict.holds(),
+                    verdict.isVacuous() ? "vacuous" : verdict.holds(),
                     verdict.name(),
                     new Value.Time(verdict.atNanos()),
                     verdict.node().equals(TraceEvent.noNode())
                             ? Value.NONE
                             : Value.of(verdict.node().host()),
+                    verdict.isVacuous(),
                     explanation(verdict));
         }
         return table.build();
+    }
+
+    /** What each check has examined, for JSON. */
+    private Section judged() {
+        List<Map<String, ?>> checks = Lists.transform(
+                result.verdicts(),
+                verdict -> ImmutableMap.of("judged", verdict.judged().map(RunReport::fields)));
+        return new Value.Fields(() -> ImmutableMap.of("checks", checks)).asSection();
+    }
+
+    private static Map<String, ?> fields(Judged judged) {
+        return ImmutableMap.of(
+                "count", judged.count(),
+                "of", judged.noun(),
+                "leftOut", Lists.transform(judged.leftOut(), Address::host));
     }
 
     // ---- metrics

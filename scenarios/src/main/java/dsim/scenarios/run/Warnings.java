@@ -37,7 +37,7 @@ final class Warnings {
 
     static ImmutableList<String> untested(List<Verdict> verdicts) {
         return verdicts.stream()
-                .filter(verdict -> verdict.holds() && verdict.evaluated() == 0)
+                .filter(Verdict::isVacuous)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + verdict.explanation())
                 .collect(ImmutableList.toImmutableList());
     }

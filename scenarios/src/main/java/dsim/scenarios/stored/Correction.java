@@ -36,7 +36,11 @@ public record Correction(String owner, Revision revision) {
             new Revision(
                     5,
                     "a check that had nothing to compare, or cannot decide, makes its run vacuous",
-                    ImmutableSet.of("linearizable", "agreement", "same-order", "mutual-exclusion")));
+                    ImmutableSet.of("linearizable", "agreement", "same-order", "mutual-exclusion")),
+            new Revision(
+                    6,
+                    "a check that judged nothing, or left out a running node, is vacuous",
+                    ImmutableSet.of(Results.CHECKS)));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

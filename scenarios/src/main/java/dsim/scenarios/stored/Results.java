@@ -41,7 +41,7 @@ public record Results(ImmutableMap<Key, Object> values) {
     private static final int DECIMALS = 6;
     private static final ImmutableSet<String> SINGLE =
             ImmutableSet.of(VERDICT, "seed", "seedText", "events", "virtualNanos");
-    private static final ImmutableSet<String> EXPLANATIONS = ImmutableSet.of("says", "effect");
+    private static final ImmutableSet<String> EXPLANATIONS = ImmutableSet.of("says", "effect", "judged");
 
     /**
      * The place of a value.

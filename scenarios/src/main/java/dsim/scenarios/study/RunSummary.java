@@ -3,6 +3,8 @@ package dsim.scenarios.study;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Lists;
+import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.run.BrokenRecordException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Predicate;
 
 /**
  * The summary of one run of a sweep.
@@ -26,6 +29,7 @@ import java.util.OptionalDouble;
  * @param events the number of events
  * @param virtualNanos the virtual time at the end
  * @param failed the failed expectations
+ * @param vacuous the expectations that had too little to judge
  * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
  * @param warnings those about programs and about checks that saw no fact
  */
@@ -36,12 +40,13 @@ public record RunSummary(
         long events,
         long virtualNanos,
         ImmutableList<Failure> failed,
+        ImmutableList<Failure> vacuous,
         ImmutableSortedMap<String, Double> metrics,
         ImmutableList<String> warnings)
         implements Serializable {
 
     /**
-     * A failed expectation.
+     * An expectation that has not passed.
      *
      * @param check the name of the expectation
      * @param says the reason
@@ -57,23 +62,26 @@ public record RunSummary(
                 result.digest(),
                 result.events(),
                 result.virtualNanos(),
-                result.verdicts().stream()
-                        .filter(verdict -> !verdict.holds())
-                        .map(verdict -> new Failure(verdict.name(), RunReport.explanation(verdict)))
-                        .collect(ImmutableList.toImmutableList()),
+                select(result, verdict -> !verdict.holds()),
+                select(result, Verdict::isVacuous),
                 metrics.buildOrThrow(),
                 result.warnings());
     }
 
-    public RunSummary withWarnings(ImmutableList<String> others) {
-        return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, metrics, others);
+    private static ImmutableList<Failure> select(RunResult result, Predicate<Verdict> which) {
+        return result.verdicts().stream()
+                .filter(which)
+                .map(verdict -> new Failure(verdict.name(), RunReport.explanation(verdict)))
+                .collect(ImmutableList.toImmutableList());
     }
 
-    /** The warning about the first check that has no verdict, if there is one. */
+    public RunSummary withWarnings(ImmutableList<String> others) {
+        return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, vacuous, metrics, others);
+    }
+
+    /** Why the first vacuous check has no verdict, if there is one. */
     Optional<String> untested() {
-        return warnings.stream()
-                .filter(warning -> warning.contains("' was not tested: "))
-                .findFirst();
+        return vacuous.stream().findFirst().map(each -> "'" + each.check() + "' was not tested: " + each.says());
     }
 
     private static void put(ImmutableSortedMap.Builder<String, Double> metrics, String name, Measured measured) {
@@ -103,14 +111,15 @@ public record RunSummary(
                 .put("digest", digest)
                 .put("events", events)
                 .put("virtualNanos", virtualNanos)
-                .put(
-                        "failed",
-                        failed.stream()
-                                .map(failure -> ImmutableMap.of("check", failure.check(), "says", failure.says()))
-                                .collect(ImmutableList.toImmutableList()))
+                .put("failed", json(failed))
+                .putAll(vacuous.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("vacuous", json(vacuous)))
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
                 .buildOrThrow();
+    }
+
+    private static List<ImmutableMap<String, String>> json(List<Failure> checks) {
+        return Lists.transform(checks, each -> ImmutableMap.of("check", each.check(), "says", each.says()));
     }
 
     /**
@@ -120,11 +129,6 @@ public record RunSummary(
      */
     public static RunSummary parse(Map<?, ?> json) throws BrokenRecordException {
         try {
-            ImmutableList.Builder<Failure> failed = ImmutableList.builder();
-            for (Object each : (List<?>) field(json, "failed")) {
-                Map<?, ?> failure = (Map<?, ?>) each;
-                failed.add(new Failure((String) field(failure, "check"), (String) field(failure, "says")));
-            }
             ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
             ((Map<?, ?>) field(json, "metrics"))
                     .forEach((name, value) -> metrics.put((String) name, ((BigDecimal) value).doubleValue()));
@@ -138,7 +142,8 @@ public record RunSummary(
                     (String) field(json, "digest"),
                     ((BigDecimal) field(json, "events")).longValueExact(),
                     ((BigDecimal) field(json, "virtualNanos")).longValueExact(),
-                    failed.build(),
+                    checks((List<?>) field(json, "failed")),
+                    checks(json.get("vacuous") instanceof List<?> vacuous ? vacuous : List.of()),
                     metrics.buildOrThrow(),
                     json.get("warnings") instanceof List<?> warnings
                             ? warnings.stream().map(String.class::cast).collect(ImmutableList.toImmutableList())
@@ -146,6 +151,15 @@ public record RunSummary(
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());
         }
+    }
+
+    private static ImmutableList<Failure> checks(List<?> json) throws BrokenRecordException {
+        ImmutableList.Builder<Failure> checks = ImmutableList.builder();
+        for (Object each : json) {
+            Map<?, ?> check = (Map<?, ?>) each;
+            checks.add(new Failure((String) field(check, "check"), (String) field(check, "says")));
+        }
+        return checks.build();
     }
 
     private static Object field(Map<?, ?> json, String name) throws BrokenRecordException {

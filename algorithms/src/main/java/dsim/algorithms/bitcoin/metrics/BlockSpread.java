@@ -1,22 +1,32 @@
 package dsim.algorithms.bitcoin.metrics;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
+import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.client.ClientObservation.Submitting;
+import dsim.algorithms.bitcoin.peer.PeerConfig;
 import dsim.algorithms.bitcoin.peer.PeerObservation.BlockAccepted;
+import dsim.algorithms.bitcoin.peer.PeerObservation.BlockIgnored;
+import dsim.algorithms.bitcoin.peer.PeerObservation.BlockRejected;
 import dsim.algorithms.bitcoin.peer.PeerObservation.SideBlockStored;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The blocks that each node accepted, with their senders. Blocks are identified by the hash of all their bytes, as a tampered
@@ -34,6 +44,30 @@ public final class BlockSpread implements TraceSink {
     private final Multiset<Hash256> tipCounts = LinkedHashMultiset.create();
     private long relayed;
     private int hopsMax;
+    private long tamperedArrivals;
+    private final Map<Address, Supplier<Hash256>> firstTips = new HashMap<>();
+
+    /** Follows only the nodes that accept blocks. */
+    BlockSpread() {}
+
+    /**
+     * Follows all running nodes that are configured to be linked to another full node. A node without links, such as the source of
+     * a client's block, counts only once it accepts a block.
+     */
+    public BlockSpread(List<NodeGroup<PeerConfig>> groups) {
+        ImmutableSet<String> called = groups.stream()
+                .flatMap(group -> group.config().calls().orElse(ImmutableList.of()).stream())
+                .map(Address::host)
+                .collect(ImmutableSet.toImmutableSet());
+        for (NodeGroup<PeerConfig> group : groups) {
+            PeerConfig config = group.config();
+            Supplier<Hash256> tip = Suppliers.memoize(config::firstTip);
+            boolean isLinked = config.calls().isPresent() || config.links() > 0;
+            group.nodes().stream()
+                    .filter(node -> isLinked || called.contains(node.host()))
+                    .forEach(node -> firstTips.put(node, tip));
+        }
+    }
 
     @Override
     public void on(TraceEvent event) {
@@ -41,6 +75,9 @@ public final class BlockSpread implements TraceSink {
             added.remove(event.node().host());
             nowTampered.remove(event.node().host());
             Optional.ofNullable(tips.remove(event.node().host())).ifPresent(tipCounts::remove);
+        } else if (event.kind() == TraceEvent.Kind.START) {
+            Optional.ofNullable(firstTips.get(event.node()))
+                    .ifPresent(tip -> setTip(event.node().host(), tip.get()));
         } else if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             on(event.node(), event.subject());
         }
@@ -56,17 +93,30 @@ public final class BlockSpread implements TraceSink {
             remember(node, kept.hash(), kept.content());
         } else if (fact instanceof BlockAccepted took) {
             took(node, took);
+        } else if (fact instanceof BlockRejected rejected) {
+            arrived(rejected.content());
+        } else if (fact instanceof BlockIgnored ignored) {
+            arrived(ignored.content());
         }
     }
 
+    private void setTip(String node, Hash256 tip) {
+        Optional.ofNullable(tips.put(node, tip)).ifPresent(tipCounts::remove);
+        tipCounts.add(tip);
+    }
+
+    private void arrived(Hash256 content) {
+        tamperedArrivals += tampered.contains(content) ? 1 : 0;
+    }
+
     private void remember(String node, Hash256 hash, Hash256 content) {
+        arrived(content);
         contents.computeIfAbsent(node, each -> new LinkedHashMap<>()).put(hash, content);
     }
 
     private void took(String node, BlockAccepted took) {
         remember(node, took.hash(), took.content());
-        Optional.ofNullable(tips.put(node, took.hash())).ifPresent(tipCounts::remove);
-        tipCounts.add(took.hash());
+        setTip(node, took.hash());
         List<Hash256> chain = added.computeIfAbsent(node, each -> new ArrayList<>());
         for (int i = 0; i < took.abandoned() && !chain.isEmpty(); i++) {
             chain.remove(chain.size() - 1);
@@ -96,9 +146,19 @@ public final class BlockSpread implements TraceSink {
         }
     }
 
-    /** Whether a client has submitted a tampered block. */
-    boolean hasTamperedBlocks() {
-        return !tampered.isEmpty();
+    /** How often a node has accepted, stored, ignored or rejected a tampered block. */
+    public long tamperedArrivals() {
+        return tamperedArrivals;
+    }
+
+    /** The number of running nodes. */
+    public int nodes() {
+        return tips.size();
+    }
+
+    /** Whether a running node has accepted a block. */
+    public boolean hasAccepted() {
+        return !added.isEmpty();
     }
 
     /** How often a node accepted a block as new tip from another node. */
@@ -121,7 +181,7 @@ public final class BlockSpread implements TraceSink {
         return nowTampered;
     }
 
-    /** The number of distinct tips among nodes that have accepted a block. */
+    /** The number of distinct tips among the running nodes. */
     public int tipCount() {
         return tipCounts.elementSet().size();
     }
@@ -131,7 +191,9 @@ public final class BlockSpread implements TraceSink {
         List<String> nodes =
                 added.keySet().stream().filter(nowTampered::contains).toList();
         return switch (nodes.size()) {
-            case 0 -> "no best chain contains a tampered block";
+            case 0 ->
+                "no best chain contains a tampered block; such blocks arrived "
+                        + Numbers.counted(tamperedArrivals, "time");
             case 1 -> nodes.get(0) + " has a tampered block on its best chain";
             default -> nodes.size() + " nodes have a tampered block on their best chain, such as " + nodes.get(0);
         };
@@ -139,9 +201,9 @@ public final class BlockSpread implements TraceSink {
 
     /** Describes {@link #tipCount}. */
     public String tipText() {
-        return tips.isEmpty()
+        return !hasAccepted()
                 ? "no node has accepted a block"
-                : tips.size() + " nodes that accepted blocks have " + tipCount()
+                : Numbers.counted(tips.size(), "linked node") + " with " + tipCount()
                         + (tipCount() == 1 ? " tip" : " different tips");
     }
 }

@@ -1,17 +1,19 @@
 package dsim.algorithms.bitcoin.metrics;
 
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.bitcoin.client.ClientObservation.Connecting;
 import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.client.Failure;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,7 +21,7 @@ import java.util.TreeMap;
 /** The blocks that clients fetch: whether every started client has fetched its block, how long it took, and which peers failed. */
 public final class Fetches implements Condition {
     private static final double NANOS = 1e9;
-    private final Map<Address, Long> startedAt = new HashMap<>();
+    private final Map<Address, Long> startedAt = new LinkedHashMap<>();
     private final Set<Address> served = new HashSet<>();
     private final SortedMap<Failure, Long> failures = new TreeMap<>();
     private long longestNanos;
@@ -48,13 +50,21 @@ public final class Fetches implements Condition {
     }
 
     @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(startedAt.size(), "client"));
+    }
+
+    @Override
     public String explanation() {
         return last;
     }
 
     /** The longest time from a client's start until it has its block, in seconds. */
     public Measurement duration() {
-        return served.isEmpty() ? Measurement.NONE : Measurement.of(served.size(), longestNanos / NANOS);
+        return served.isEmpty()
+                ? Measurement.NONE
+                : Measurement.of(served.size(), longestNanos / NANOS)
+                        .without(Sets.difference(startedAt.keySet(), served));
     }
 
     /** The number of peers that did not deliver the block, by reason. */

@@ -21,7 +21,7 @@ public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
     }
 
     private String tampering() {
-        if (!spread.hasTamperedBlocks()) {
+        if (spread.tamperedArrivals() == 0) {
             return "";
         }
         int nodes = spread.everTampered().size();
@@ -31,10 +31,12 @@ public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
     }
 
     private String agreement() {
+        if (spread.nodes() < 2 || !spread.hasAccepted()) {
+            return "";
+        }
         return switch (spread.tipCount()) {
-            case 0 -> ""; // no node has accepted a block
             case 1 ->
-                "At the end, all nodes have the same best block"
+                "At the end, all " + spread.nodes() + " linked nodes have the same best block"
                         + (spread.tampered().isEmpty() ? "." : ", and its chain is tampered.");
             default -> "At the end, the nodes have " + spread.tipCount() + " different best blocks.";
         };

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
+import dsim.algorithms.bitcoin.chain.Hash256;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -55,6 +56,12 @@ public record PeerConfig(
     KnownChain chain() {
         int height = shortChain.orElse(network.heightMax());
         return new KnownChain(network.network(), network.atLeastTo(height).subList(0, height + 1));
+    }
+
+    /** The hash of the last block that its nodes have at the start. */
+    public Hash256 firstTip() {
+        int height = shortChain.orElse(network.heightMax());
+        return network.atLeastTo(height).get(height).hash();
     }
 
     /** The port where a live node listens by default. */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import java.util.Map;
@@ -48,6 +49,11 @@ public final class LookupStatistics implements Condition {
     @Override
     public boolean holds() {
         return failures == 0;
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(lookups, "lookup"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dsim.algorithms.chord.metrics;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
@@ -12,22 +13,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** A condition on the whole ring. It is evaluated when a pointer or an entry has changed. */
 public final class RingCheck implements Condition {
 
     private final RingView ring = new RingView();
     private final Function<RingView, Optional<String>> defect;
+    private final String noun;
+    private final ToLongFunction<RingView> cases;
     private long evaluatedAt = -1;
     private Optional<String> found = Optional.empty();
 
     /**
-     * Creates a condition.
+     * Creates a condition that examines the members. One member alone is no ring.
      *
      * @param defect the defect of the ring, if there is one
      */
     public RingCheck(Function<RingView, Optional<String>> defect) {
+        this(
+                defect,
+                "member",
+                ring -> ring.members().size() < 2 ? 0 : ring.members().size());
+    }
+
+    private RingCheck(Function<RingView, Optional<String>> defect, String noun, ToLongFunction<RingView> cases) {
         this.defect = defect;
+        this.noun = noun;
+        this.cases = cases;
+    }
+
+    /** {@code keys-at-their-owner}, which examines the entries. */
+    public static RingCheck ofEntries() {
+        return new RingCheck(
+                RingCheck::keysAtTheirOwner,
+                "entry",
+                ring -> ring.members().stream()
+                        .mapToLong(member -> ring.entriesOf(member.self().id()).size())
+                        .sum());
     }
 
     @Override
@@ -49,8 +72,14 @@ public final class RingCheck implements Condition {
     }
 
     @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(cases.applyAsLong(ring), noun));
+    }
+
+    @Override
     public String explanation() {
-        return defect().orElse(Numbers.counted(ring.members().size(), "member") + " in the ring");
+        return defect().orElseGet(() -> Numbers.counted(ring.members().size(), "member")
+                + (cases.applyAsLong(ring) == 0 ? ", so no " + noun + " can be wrong" : " in the ring"));
     }
 
     /** A member from which no live member can be reached; or else the number of cycles. */

@@ -2,9 +2,11 @@ package dsim.algorithms.chord.metrics;
 
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -44,6 +46,11 @@ public final class StableBase implements Condition {
     @Override
     public boolean holds() {
         return completeAtNanos == Long.MAX_VALUE || base.size() >= size;
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(completeAtNanos == Long.MAX_VALUE ? 0 : base.size(), "member"));
     }
 
     @Override

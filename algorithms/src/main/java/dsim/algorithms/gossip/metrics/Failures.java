@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.PeerId;
@@ -39,6 +40,8 @@ final class Failures implements TraceSink {
     private long falseDeaths;
     private Optional<FalseDeath> firstFalseDeath = Optional.empty();
     private long changes;
+    private long removals;
+    private final Set<Address> linked = new HashSet<>();
 
     @Override
     public void on(TraceEvent event) {
@@ -52,7 +55,13 @@ final class Failures implements TraceSink {
                 } else if (event.subject() instanceof DeclaredDead taken) {
                     onDetection(event, taken.neighbour());
                 } else if (event.subject() instanceof Removed removed) {
-                    changes += unreported.remove(removed.peer().address(), removed.peer()) ? 1 : 0;
+                    if (unreported.remove(removed.peer().address(), removed.peer())) {
+                        changes++;
+                        removals++;
+                    }
+                } else if (event.subject() instanceof NeighboursAdded added
+                        && !added.neighbours().isEmpty()) {
+                    linked.add(event.node());
                 }
             }
             case CRASH -> onCrash(event.node(), event.timeNanos());
@@ -102,6 +111,16 @@ final class Failures implements TraceSink {
         return firstFalseDeath;
     }
 
+    /** The number of crashed peers that a seed has removed. */
+    long removals() {
+        return removals;
+    }
+
+    /** The number of peers that have had a neighbour to declare dead. */
+    long linked() {
+        return linked.size();
+    }
+
     /** The number of crashes, counting each incarnation. */
     int crashes() {
         return crashedAtNanos.size();
@@ -129,9 +148,12 @@ final class Failures implements TraceSink {
     /** Number of live neighbours that were declared dead, because of loss, delay, partitions or pauses. */
     Measurement falseDeaths() {
         long correct = detectionNanos.getTotalCount();
-        return Measurement.of(
-                falseDeaths + correct,
-                (double) falseDeaths,
-                ImmutableMap.of("false", (double) falseDeaths, "true", (double) correct, "died", (double) crashes()));
+        return linked.isEmpty()
+                ? Measurement.NONE
+                : Measurement.of(
+                        linked.size(),
+                        (double) falseDeaths,
+                        ImmutableMap.of(
+                                "false", (double) falseDeaths, "true", (double) correct, "died", (double) crashes()));
     }
 }

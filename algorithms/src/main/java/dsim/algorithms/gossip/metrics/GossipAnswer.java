@@ -9,6 +9,9 @@ import java.util.function.Function;
 /** The result of a gossip run in words. */
 final class GossipAnswer {
 
+    /** With fewer degrees, a fit is badly biased (Clauset, Shalizi and Newman 2009, section 3.2). */
+    private static final int PEERS_FOR_ALPHA = 50;
+
     private GossipAnswer() {}
 
     static String of(Function<String, Measurement> metric) {
@@ -20,15 +23,17 @@ final class GossipAnswer {
                         + Numbers.counted(
                                 edges.parts().getOrDefault("peers", 0.0).longValue(), "peer")
                         + "."));
-        metric.apply("overlay.alpha")
-                .value()
-                .ifPresent(alpha -> answer.add("The usual fit of its degrees gives α\u00a0=\u00a0"
-                        + Numbers.fixed(alpha, 2) + " ('measure alpha' tests for a power law)."));
+        Measurement fit = metric.apply("overlay.alpha");
+        if (fit.samples() >= PEERS_FOR_ALPHA) {
+            fit.value()
+                    .ifPresent(alpha -> answer.add("The usual fit of its degrees gives α\u00a0=\u00a0"
+                            + Numbers.fixed(alpha, 2) + " ('measure alpha' tests for a power law)."));
+        }
         metric.apply("gossip.coverage")
                 .value()
                 .ifPresent(share -> answer.add(
                         share == 1
-                                ? "Every message reaches all peers that stay up."
+                                ? "Every message reaches all peers that have joined and stay up."
                                 : "On average, a message reaches " + Numbers.percent(share) + " of the peers."));
         metric.apply("gossip.hops")
                 .value()

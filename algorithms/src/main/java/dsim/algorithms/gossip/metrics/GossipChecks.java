@@ -7,6 +7,7 @@ import dsim.algorithms.gossip.metrics.Failures.FalseDeath;
 import dsim.algorithms.gossip.metrics.SeedLists.WrongEntry;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
@@ -18,30 +19,37 @@ final class GossipChecks {
 
     /** No peer accepts the same message as new twice in one incarnation, nor its own. */
     static Condition noDuplicateDelivery() {
+        Deliveries observed = new Deliveries();
         return Condition.of(
-                new Deliveries(),
-                deliveries -> deliveries.duplicate().isEmpty(),
-                deliveries -> deliveries
-                        .duplicate()
-                        .map(each -> each.peer().host() + " accepted " + each.message() + " as new a second time")
-                        .orElseGet(() -> "deliveries: " + Numbers.grouped(deliveries.count()) + ", no duplicates"),
-                deliveries -> deliveries.duplicate().map(Duplicate::peer));
+                        observed,
+                        deliveries -> deliveries.duplicate().isEmpty(),
+                        deliveries -> deliveries
+                                .duplicate()
+                                .map(each ->
+                                        each.peer().host() + " accepted " + each.message() + " as new a second time")
+                                .orElseGet(
+                                        () -> "deliveries: " + Numbers.grouped(deliveries.count()) + ", no duplicates"),
+                        deliveries -> deliveries.duplicate().map(Duplicate::peer))
+                .judging("delivery", observed::count);
     }
 
     /** Every message has reached its audience, and there is at least one. */
     static Condition everyoneHeard() {
+        Deliveries observed = new Deliveries();
         return Condition.of(
-                new Deliveries(),
-                deliveries -> !deliveries.messages().isEmpty() && deliveries.missing() == 0,
-                deliveries -> deliveries.messages().isEmpty()
-                        ? "no peer has originated a message"
-                        : deliveries.messages().stream()
-                                .filter(each -> each.reached < each.audience)
-                                .findFirst()
-                                .map(each ->
-                                        each.id + " has reached " + each.reached + " of " + each.audience + " peers")
-                                .orElseGet(() -> Numbers.counted(
-                                                deliveries.messages().size(), "message") + " reached every peer"));
+                        observed,
+                        deliveries -> !deliveries.messages().isEmpty() && deliveries.missing() == 0,
+                        deliveries -> deliveries.messages().isEmpty()
+                                ? "no peer has originated a message"
+                                : deliveries.messages().stream()
+                                        .filter(each -> each.reached < each.audience)
+                                        .findFirst()
+                                        .map(each -> each.id + " has reached " + each.reached + " of " + each.audience
+                                                + " peers")
+                                        .orElseGet(() -> Numbers.counted(
+                                                        deliveries.messages().size(), "message")
+                                                + " reached every peer that had joined"))
+                .judging("delivery", observed::count);
     }
 
     static Condition noFalseDeaths() {
@@ -52,11 +60,13 @@ final class GossipChecks {
                         failures -> failures.firstFalseDeath()
                                 .map(each -> each.detector().host() + " declared "
                                         + each.victim().address().host() + " dead, which is up")
-                                .orElse("no live peer was declared dead"),
+                                .orElseGet(() -> Numbers.counted(failures.linked(), "peer")
+                                        + " had neighbours, and no live one was declared dead"),
                         failures -> failures.firstFalseDeath().map(FalseDeath::detector))
                 .involving(() -> observed.firstFalseDeath().stream()
                         .map(each -> each.victim().address())
-                        .toList());
+                        .toList())
+                .judging("peer", observed::linked);
     }
 
     /**
@@ -85,6 +95,11 @@ final class GossipChecks {
         }
 
         @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(failures.removals(), "crash"));
+        }
+
+        @Override
         public boolean holds() {
             return due.isEmpty();
         }
@@ -95,8 +110,8 @@ final class GossipChecks {
                 return node().host() + " is down, and no seed has removed it";
             }
             int unwatched = failures.unreported().size();
-            return failures.crashes() + " crashes, all reported to a seed"
-                    + (unwatched == 0 ? "" : " except " + unwatched + " without a live neighbour");
+            return "crashed peers that a seed removed: " + failures.removals() + " of " + failures.crashes()
+                    + (unwatched == 0 ? "" : "; without a live neighbour: " + unwatched);
         }
 
         @Override
@@ -117,6 +132,11 @@ final class GossipChecks {
         }
 
         @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(lists.compare().entries(), "entry", lists.unlisted()));
+        }
+
+        @Override
         public boolean holds() {
             return lists.isReported() && lists.example().isEmpty();
         }
@@ -124,7 +144,7 @@ final class GossipChecks {
         @Override
         public String explanation() {
             if (!lists.isReported()) {
-                return "no seed has reported its list";
+                return "no running seed has reported its list";
             }
             return lists.example()
                     .map(each -> each.seed().host() + " lists "

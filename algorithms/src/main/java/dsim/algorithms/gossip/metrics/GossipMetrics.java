@@ -6,6 +6,7 @@ import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import java.util.function.Consumer;
 
 /** The checks and metrics of gossip networks. */
@@ -18,21 +19,24 @@ public final class GossipMetrics {
 
     private GossipMetrics() {}
 
-    /** Those of every gossip network. */
+    /** Adds the checks and metrics that apply to every gossip network. */
     public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks() {
         return peer -> peer.check(
                         "no-duplicate-delivery",
-                        "no peer accepts a message twice, or its own",
+                        "no peer accepts a message twice, or its own; judges the deliveries; vacuous without one",
                         run -> GossipChecks.noDuplicateDelivery())
                 .check(
                         "everyone-heard",
-                        "every message has reached all peers that had joined and are still up",
-                        run -> GossipChecks.everyoneHeard())
+                        "every message has reached all peers that had joined and are still up; judges the deliveries; vacuous without one, or if a running peer has not joined",
+                        run -> GossipChecks.everyoneHeard().covering(run.nodes(), Joined.class::isInstance))
                 .check(
                         "dead-reported",
-                        "every peer that is down was removed from the list of a seed",
+                        "every peer that is down was removed from the list of a seed; judges the crashes of peers with a live neighbour; vacuous until a seed has removed one",
                         run -> new GossipChecks.DeadReported())
-                .check("no-false-deaths", "no live peer is declared dead", run -> GossipChecks.noFalseDeaths())
+                .check(
+                        "no-false-deaths",
+                        "no live peer is declared dead; judges the peers with neighbours; vacuous without one",
+                        run -> GossipChecks.noFalseDeaths())
                 .metric(OVERLAY.metric("overlay.edges", COUNT, "links between live peers at the end", Overlay::edges))
                 .metric(OVERLAY.metric(
                         "overlay.degrees",
@@ -77,11 +81,11 @@ public final class GossipMetrics {
                 .reportOfAggregates("overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES)));
     }
 
-    /** Those that need peers which report their links, and messages which count theirs. */
+    /** Adds the checks and metrics that need peers which report their links, and messages which count their hops. */
     public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofLinks() {
         return peer -> peer.check(
                         "seeds-know",
-                        "the seeds list the correct degree of every live peer",
+                        "the seeds list the correct degree of every live peer; judges the lists of the running seeds; vacuous if a running peer is in none",
                         run -> new GossipChecks.SeedsKnow())
                 .metric(SEED_LISTS.metric(
                         "seeds.wrong-degrees",

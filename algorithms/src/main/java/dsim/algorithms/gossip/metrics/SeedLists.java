@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import dsim.algorithms.gossip.protocol.GossipObservation.ListReported;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.PeerId;
@@ -15,11 +16,13 @@ import dsim.trace.TraceSink;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Compares the lists of the seeds with the overlay. A seed reports its list some time after the last change, so the comparison
+ * Compares the lists of the running seeds with the overlay. A seed reports its list some time after the last change, so the comparison
  * is meaningful when the network is at rest.
  *
  * <p>An entry refers to the incarnation of a peer that last registered with that seed. A peer that restarted and registered
@@ -30,6 +33,8 @@ final class SeedLists implements TraceSink {
 
     private final Overlay overlay;
     private final Map<Address, SeedState> seeds = new LinkedHashMap<>();
+
+    private final Set<Address> peers = new LinkedHashSet<>();
 
     private static final class SeedState {
         private ImmutableList<PeerEntry> list = ImmutableList.of();
@@ -72,7 +77,12 @@ final class SeedLists implements TraceSink {
             } else if (event.subject() instanceof Registered registered) {
                 seed(event.node()).registered.put(registered.peer().address(), registered.peer());
                 check(seed(event.node()), registered.peer().address());
+            } else if (event.subject() instanceof Joined) {
+                peers.add(event.node());
             }
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            peers.remove(event.node());
+            Optional.ofNullable(seeds.get(event.node())).ifPresent(seed -> onList(seed, ImmutableList.of()));
         }
     }
 
@@ -114,6 +124,13 @@ final class SeedLists implements TraceSink {
         return example;
     }
 
+    /** The running peers that are in the list of no running seed. */
+    ImmutableList<Address> unlisted() {
+        return peers.stream()
+                .filter(peer -> seeds.values().stream().noneMatch(seed -> seed.positions.containsKey(peer)))
+                .collect(ImmutableList.toImmutableList());
+    }
+
     boolean isReported() {
         return seeds.values().stream().anyMatch(seed -> !seed.list.isEmpty());
     }
@@ -139,17 +156,18 @@ final class SeedLists implements TraceSink {
     }
 
     Measurement wrongDegrees() {
-        if (!isReported()) {
+        Comparison now = compare();
+        if (now.entries() == 0) {
             return Measurement.NONE;
         }
-        Comparison now = compare();
         return Measurement.of(
-                now.entries(),
-                (double) now.wrong(),
-                ImmutableMap.of(
-                        "listings", (double) now.entries(),
-                        "wrong", (double) now.wrong(),
-                        "ghosts", (double) now.ghosts(),
-                        "degree-sum", (double) now.degreeSum()));
+                        now.entries(),
+                        (double) now.wrong(),
+                        ImmutableMap.of(
+                                "listings", (double) now.entries(),
+                                "wrong", (double) now.wrong(),
+                                "ghosts", (double) now.ghosts(),
+                                "degree-sum", (double) now.degreeSum()))
+                .without(unlisted());
     }
 }

@@ -137,13 +137,14 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
         parties.stream().filter(party -> !party.hasFile()).forEach(party -> waiting.addAll(party.nodes()));
         int nodes = waiting.size();
         return Condition.of(
-                event -> {
-                    if (event.subject() instanceof Completed
-                            || (event.subject() instanceof Joined joined && joined.missing() == 0)) {
-                        waiting.remove(event.node());
-                    }
-                },
-                any -> waiting.isEmpty(),
-                any -> nodes - waiting.size() + " of " + nodes + " nodes have the file");
+                        event -> {
+                            if (event.subject() instanceof Completed
+                                    || (event.subject() instanceof Joined joined && joined.missing() == 0)) {
+                                waiting.remove(event.node());
+                            }
+                        },
+                        any -> waiting.isEmpty(),
+                        any -> nodes - waiting.size() + " of " + nodes + " nodes have the file")
+                .judging("node", () -> nodes);
     }
 }

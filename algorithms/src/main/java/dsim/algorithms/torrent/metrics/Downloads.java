@@ -10,8 +10,10 @@ import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -59,10 +61,18 @@ public final class Downloads implements TraceSink {
     /** By host name: a peer is known by the address of its socket, whose port differs. */
     private final Map<String, Member> members = new LinkedHashMap<>();
 
+    /** The running nodes that still download. */
+    private final Set<Address> unfinished = new LinkedHashSet<>();
+
     private long lastCompletedAt;
 
     @Override
     public void on(TraceEvent event) {
+        if (event.subject() instanceof Joined joined && joined.missing() > 0) {
+            unfinished.add(event.node());
+        } else if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof Completed) {
+            unfinished.remove(event.node());
+        }
         if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Piece piece) {
             Member member = members.get(event.peer().host());
             if (member != null) {
@@ -100,7 +110,9 @@ public final class Downloads implements TraceSink {
     /** When the last node so far had the whole file, in seconds since the run began. */
     public Measurement distributionTime() {
         long complete = members.values().stream().filter(Member::isComplete).count();
-        return complete == 0 ? Measurement.NONE : Measurement.of(complete, lastCompletedAt / NANOS);
+        return complete == 0
+                ? Measurement.NONE
+                : Measurement.of(complete, lastCompletedAt / NANOS).without(unfinished);
     }
 
     /** The number of nodes that have received the whole file. */
@@ -117,13 +129,18 @@ public final class Downloads implements TraceSink {
             put(parts, "free-riding", each -> each.isFreeRider);
         }
         long complete = members.values().stream().filter(Member::isComplete).count();
-        return complete == 0 ? Measurement.NONE : Measurement.of(complete, mean(each -> true), parts.buildOrThrow());
+        return complete == 0
+                ? Measurement.NONE
+                : Measurement.of(complete, mean(each -> true), parts.buildOrThrow())
+                        .without(unfinished);
     }
 
     /** How much longer nodes that upload nothing need than the others. */
     public Measurement slowdown() {
         double slowdown = mean(each -> each.isFreeRider) / mean(each -> !each.isFreeRider);
-        return Double.isNaN(slowdown) ? Measurement.NONE : Measurement.of(members.size(), slowdown);
+        return Double.isNaN(slowdown)
+                ? Measurement.NONE
+                : Measurement.of(members.size(), slowdown).without(unfinished);
     }
 
     /** The mean number of nodes that download, in the second half of the time in which nodes join. */

@@ -4,11 +4,13 @@ import dsim.actor.Address;
 import dsim.algorithms.torrent.metrics.Distribution.Party;
 import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * No node has the file earlier than the bandwidths allow: each bit passes an uplink of the source, the downlink of the node, and
@@ -54,6 +56,11 @@ public final class LowerBound implements Condition {
     @Override
     public boolean holds() {
         return !isBeaten;
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(completed, "download"));
     }
 
     @Override

@@ -6,10 +6,12 @@ import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Every piece is stored by at least one peer that is present. True until the first peer with the whole file has joined. */
@@ -79,7 +81,14 @@ public final class NoPieceLost implements Condition {
     }
 
     @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(hasBegun ? copies.length : 0, "piece"));
+    }
+
+    @Override
     public String explanation() {
-        return lost + " of " + copies.length + " pieces are stored by no present peer";
+        return !hasBegun
+                ? "no peer with the whole file has joined"
+                : lost + " of " + copies.length + " pieces are stored by no present peer";
     }
 }

@@ -4,16 +4,23 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
-import java.util.Collection;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/** The result of {@link Condition#involving}. */
-record InvolvingCondition(Condition condition, Supplier<? extends Collection<Address>> nodes) implements Condition {
+/** Forwards all calls to another condition. A subclass overrides what it adds. */
+abstract class ForwardingCondition implements Condition {
 
-    @Override
-    public ImmutableList<Address> involved() {
-        return ImmutableList.copyOf(nodes.get());
+    private final Condition condition;
+    private final UnaryOperator<Condition> wrap;
+
+    /**
+     * Wraps a condition.
+     *
+     * @param wrap adds the same to the condition that {@link #after} returns
+     */
+    ForwardingCondition(Condition condition, UnaryOperator<Condition> wrap) {
+        this.condition = condition;
+        this.wrap = wrap;
     }
 
     @Override
@@ -37,8 +44,18 @@ record InvolvingCondition(Condition condition, Supplier<? extends Collection<Add
     }
 
     @Override
+    public Optional<Judged> judged() {
+        return condition.judged();
+    }
+
+    @Override
     public Address node() {
         return condition.node();
+    }
+
+    @Override
+    public ImmutableList<Address> involved() {
+        return condition.involved();
     }
 
     @Override
@@ -48,11 +65,11 @@ record InvolvingCondition(Condition condition, Supplier<? extends Collection<Add
 
     @Override
     public boolean isVacuous() {
-        return condition.isVacuous();
+        return condition.isVacuous() || Condition.super.isVacuous();
     }
 
     @Override
     public Condition after(Trigger trigger) {
-        return condition.after(trigger).involving(nodes);
+        return wrap.apply(condition.after(trigger));
     }
 }

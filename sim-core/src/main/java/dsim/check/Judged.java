@@ -1,0 +1,38 @@
+package dsim.check;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import java.util.stream.Collectors;
+
+/**
+ * What a check has examined. It is the evidence of a check that passes.
+ *
+ * @param count how many cases could have made the check fail
+ * @param noun the name of one case, such as {@code node}, {@code sample} or {@code operation}
+ * @param leftOut the running nodes that the check is about, but knows nothing of
+ */
+public record Judged(long count, String noun, ImmutableList<Address> leftOut) {
+
+    private static final int NAMES_MAX = 3;
+
+    /** Some cases, with no node left out. */
+    public Judged(long count, String noun) {
+        this(count, noun, ImmutableList.of());
+    }
+
+    /** Whether this is too little for a pass: nothing was examined, or a node was left out. */
+    public boolean isVacuous() {
+        return count == 0 || !leftOut.isEmpty();
+    }
+
+    /** Adds the nodes that were left out to an explanation. */
+    String qualify(String explanation) {
+        if (leftOut.isEmpty()) {
+            return explanation;
+        }
+        int more = leftOut.size() - NAMES_MAX;
+        return "nothing is known of "
+                + leftOut.stream().limit(NAMES_MAX).map(Address::host).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more running nodes" : "") + "; apart from that, " + explanation;
+    }
+}
