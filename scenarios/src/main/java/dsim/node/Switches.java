@@ -89,12 +89,12 @@ public final class Switches {
         budget = Math.min(LONGEST_STALL_NANOS, budget + (began - refilledAt) / REFILL_DIVISOR);
         refilledAt = began;
         if (longest <= budget) {
-            Channel.send("preempted", Channel.encode(line));
+            Channel.send("preempted", Channel.encode(line), Scheduler.TASKS.size() - 1);
             budget -= longest;
             Scheduler.suspend(() -> Scheduler.turns - turns >= turnsAway, Clock.after(longest));
             budget += Math.max(0, longest - (Clock.stepTime - began));
         } else if (Scheduler.TASKS.stream().anyMatch(task -> task != Scheduler.current && task.isReady())) {
-            Channel.send("preempted", Channel.encode(line));
+            Channel.send("preempted", Channel.encode(line), Scheduler.TASKS.size() - 1);
             Scheduler.suspend(null, 0);
         }
     }

@@ -77,7 +77,7 @@ public final class Simulation {
                 StreamKey.of(seed, "faults"),
                 plan.faults);
         streams = new StreamRouter(scheduler, nodes, network, plan.tcp, faults, ids, encoder, trace);
-        sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, faults, trace);
+        sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, faults, trace, plan.sinks);
         if (plan.programs.isEmpty()) {
             addNodes(plan, ids);
         } else {

@@ -1,5 +1,6 @@
 package dsim.sim;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
@@ -14,10 +15,12 @@ import dsim.sim.socket.Hosts;
 import dsim.sim.socket.Kernel;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Packet;
+import dsim.sim.socket.PacketSink;
 import dsim.sim.socket.Program;
 import dsim.trace.MessageIdentity;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ final class SocketRouter implements Router, Kernel {
     private final TcpModel tcp;
     private final FaultInjector faults;
     private final TraceDispatcher trace;
+    private final ImmutableList<PacketSink> packetSinks;
     private final Hosts all = new Hosts(this);
     private final DeliveryTimes times = new DeliveryTimes();
     private final MessageIdentity.Counter messages = new MessageIdentity.Counter();
@@ -52,13 +56,18 @@ final class SocketRouter implements Router, Kernel {
             Network network,
             TcpModel tcp,
             FaultInjector faults,
-            TraceDispatcher trace) {
+            TraceDispatcher trace,
+            List<TraceSink> sinks) {
         this.scheduler = scheduler;
         this.nodes = nodes;
         this.network = network;
         this.tcp = tcp;
         this.faults = faults;
         this.trace = trace;
+        this.packetSinks = sinks.stream()
+                .filter(PacketSink.class::isInstance)
+                .map(PacketSink.class::cast)
+                .collect(ImmutableList.toImmutableList());
     }
 
     /**
@@ -165,6 +174,7 @@ final class SocketRouter implements Router, Kernel {
     @Override
     public void send(Packet packet, Runnable transmission) {
         faults.send(messages.next(packet.from(), packet.to(), packet.message()), () -> {
+            packetSinks.forEach(sink -> sink.beforeSend(packet));
             trace(TraceEvent.Kind.SEND, packet, "");
             transmission.run();
         });

@@ -45,6 +45,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -141,10 +142,10 @@ final class GradeCommand implements Callable<Integer> {
                 progress.clear();
                 console.report(remark + "; Ctrl-C prints the finished rows");
             });
-            ImmutableSet<Variation> fair = solution.flatMap(teachers -> grading.markReference(teachers, wanted))
-                    .filter(mark -> !interruption.isWanted())
-                    .map(GradeCommand::variationsOf)
-                    .orElse(wanted);
+            Optional<Mark> ofSolution = solution.flatMap(teachers -> grading.markReference(teachers, wanted))
+                    .filter(mark -> !interruption.isWanted());
+            ImmutableSet<Variation> fair =
+                    ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
             List<Mark> marks = forEach(
                     students,
                     progress,
@@ -155,8 +156,11 @@ final class GradeCommand implements Callable<Integer> {
             if (grading.reused() > 0) {
                 console.report(Numbers.counted(grading.reused(), "run") + " reused from " + place.path());
             }
-            GradeReport report =
-                    new GradeReport(scenario.name(), all, ImmutableList.copyOf(Sets.difference(wanted, fair)));
+            GradeReport report = GradeReport.of(
+                    scenario.name(),
+                    all,
+                    Sets.difference(wanted, fair),
+                    Stream.concat(ofSolution.stream(), marks.stream()));
             Document document = report.ofClass(marks, students.size(), ImmutableMap.of());
             files.print(console, document);
             Map<String, String> links = new HashMap<>();

@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
@@ -10,16 +9,14 @@ import dsim.scenarios.cli.roster.ClassList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ProgramPaths;
-import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.grade.StudentFiles;
 import dsim.scenarios.grade.Submission;
-import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -112,7 +109,7 @@ final class StudentFolders {
         Overrides own = overridesOf(student);
         StudentFiles loader = new StudentFiles(console.directory(), folder);
         ScenarioReader reader = new ScenarioReader(console.algorithms());
-        Set<String> ofStudent = new HashSet<>();
+        Set<String> ofStudent = new LinkedHashSet<>();
         ParseResult reading = reader.read(file, loader, own, tree -> {
             ofStudent.addAll(groups.among(ProgramPaths.foldersOfGroups(tree), () -> runsAlone(reader, own)));
             return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
@@ -125,13 +122,7 @@ final class StudentFolders {
             throw new UsageException(
                     "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");
         }
-        ScenarioDraft draft = reading.draft().orElseThrow();
-        ImmutableSet<String> teachers = scenario.groups().stream()
-                .filter(Group::runsPrograms)
-                .map(Group::name)
-                .filter(group -> !ofStudent.contains(group))
-                .collect(ImmutableSet.toImmutableSet());
-        return new Submission(student, folder, draft, teachers, loader.lack());
+        return Submission.of(student, folder, reading, ofStudent, loader.lack());
     }
 
     private Overrides overridesOf(String student) {

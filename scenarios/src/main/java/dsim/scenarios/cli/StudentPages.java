@@ -63,14 +63,17 @@ final class StudentPages {
         ImmutableMap.Builder<Path, String> files = ImmutableMap.builder();
         List<Section> sections = new ArrayList<>();
         Optional<ScenarioDraft> draft = Optional.empty();
-        if (!mark.finding().observed().isEmpty() && mark.submission().lack().isEmpty()) {
+        Optional<Mark.Varied> worse = mark.varied().filter(any -> mark.finding().kind() == Mark.Kind.VARIED);
+        Mark.Finding finding = worse.map(Mark.Varied::finding).orElseGet(mark::finding);
+        if (!finding.observed().isEmpty() && mark.submission().lack().isEmpty()) {
             try {
-                ScenarioDraft varied = mark.submission().varied(mark.variations());
-                Seed seed = report.seeds().get(mark.finding().run());
+                ScenarioDraft varied = mark.submission()
+                        .varied(worse.map(Mark.Varied::variations).orElse(mark.variations()));
+                Seed seed = report.seeds().get(finding.run());
                 draft = Optional.of(varied.with("scenario", "").with("seed", seed.toString()));
                 Scenario asRun = grading.aimed(varied.compile().orElseThrow().withSeed(seed));
                 draft = Optional.of(draft.get().withDrawnFaults(asRun));
-                if (mark.finding().kind() == Mark.Kind.FAILED_CHECK) {
+                if (finding.kind() == Mark.Kind.FAILED_CHECK) {
                     Shrinker.Failing smallest = smallest(Shrinker.explicit(varied, asRun, "grade"));
                     sections.addAll(sections(smallest, scenario));
                     draft = Optional.of(smallest.draft());

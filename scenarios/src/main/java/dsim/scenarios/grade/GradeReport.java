@@ -2,6 +2,7 @@ package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
@@ -16,6 +17,7 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.study.SeedList;
@@ -24,13 +26,28 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The reports of a class and of each of its students.
  *
  * @param leftOut the variations that the teacher's solution does not pass with
+ * @param duties what has points
  */
-public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableList<Variation> leftOut) {
+public record GradeReport(
+        String scenario, ImmutableList<Seed> seeds, ImmutableList<Variation> leftOut, ImmutableList<Duty> duties) {
+
+    /**
+     * Creates the reports.
+     *
+     * @param marks those of the reference solution and of the students, which show the duties
+     */
+    public static GradeReport of(
+            String scenario, ImmutableList<Seed> seeds, Collection<Variation> leftOut, Stream<Mark> marks) {
+        return new GradeReport(scenario, seeds, ImmutableList.copyOf(leftOut), Score.dutiesOf(marks));
+    }
 
     /**
      * The report of the class.
@@ -51,14 +68,25 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                 new Facts.Fact("passed", "", passed),
                 new Facts.Fact("failed", "", results.count(Mark.Result.FAILED)),
                 new Facts.Fact("open", "", open),
-                new Facts.Fact("leftOut", "", keys(leftOut))));
+                new Facts.Fact("leftOut", "", keys(leftOut)),
+                new Facts.Fact("studentGroups", "", groups(marks, Submission::groups)),
+                new Facts.Fact("teacherGroups", "", groups(marks, Submission::teachers))));
+        PointsReport points = new PointsReport(duties, marks);
+        List<Section> ofPoints = new ArrayList<>();
+        if (!duties.isEmpty()) {
+            ofPoints.add(points.table(mark -> linked(mark.submission().student(), pages)));
+            sections.addAll(ofPoints);
+        }
         sections.add(Table.of("", "Students", marks)
                 .words("", "student", mark -> linked(mark.submission().student(), pages))
                 .words("", "result", GradeReport::result)
                 .words("", "why", GradeReport::why)
                 .with(Column.below("", "observed"), mark -> mark.finding().observed())
                 .build());
-        sections.add(answer(marks));
+        if (marks.stream().anyMatch(mark -> mark.varied().isPresent())) {
+            sections.add(varied(marks));
+        }
+        sections.add(answer(marks, ofPoints));
         return new Document(
                 "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
                 status(results, marks.size() < students),
@@ -68,8 +96,28 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                                 ? "; interrupted before the other " + (students - marks.size())
                                 : ""),
                 ImmutableList.copyOf(sections),
-                Optional.of(data(marks)),
+                Optional.of(points.addTo(data(marks)).build()),
                 ImmutableList.of());
+    }
+
+    private static String groups(List<Mark> marks, Function<Submission, ImmutableSet<String>> some) {
+        return marks.stream()
+                .flatMap(mark -> some.apply(mark.submission()).stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Table varied(List<Mark> marks) {
+        return Table.of(
+                        "",
+                        "Only with a variation, and not counted in the points",
+                        Iterables.filter(marks, mark -> mark.varied().isPresent()))
+                .words("", "student", mark -> mark.submission().student())
+                .words("", "why", mark -> mark.varied().orElseThrow())
+                .with(
+                        Column.below("", "observed"),
+                        mark -> mark.varied().orElseThrow().finding().observed())
+                .build();
     }
 
     private static Status status(Collection<Mark.Result> results, boolean isIncomplete) {
@@ -92,11 +140,16 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
     }
 
     /** The short form leaves out the students who have passed without a remark. */
-    private Answer answer(List<Mark> marks) {
+    private Answer answer(List<Mark> marks, List<Section> points) {
+        String teachers = groups(marks, Submission::teachers);
         boolean isLackedByAll = !marks.isEmpty()
                 && marks.stream().allMatch(mark -> mark.submission().lack().isPresent());
         return Answer.of(
                         "A student passes if every seed tests all checks and none fails.",
+                        marks.isEmpty()
+                                ? ""
+                                : "The student's folder has the programs of " + groups(marks, Submission::groups)
+                                        + (teachers.isEmpty() ? "." : "; those of " + teachers + " are yours."),
                         marks.stream().anyMatch(mark -> mark.result() == Mark.Result.OPEN)
                                 ? "An open result is neither a pass nor a failure: decide it by what was observed."
                                 : "",
@@ -108,6 +161,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                                 ? "Every folder lacks a file. If that program is yours, give its group the key"
                                         + " 'folder: .'."
                                 : "")
+                .showing(points.toArray(Section[]::new))
                 .showing(Table.of(
                                 "",
                                 "Students to look at",
@@ -128,7 +182,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                         .map(words -> "; seed " + run.seed() + ": " + words)
                         .orElse("");
             }
-            case LEFT_OPEN, NO_RESULT, ENDLESS, BROKEN, NOT_STARTED, OTHER_FILES -> "; " + finding.observed();
+            case LEFT_OPEN, NO_RESULT, ENDLESS, BROKEN, NOT_STARTED, OTHER_FILES, VARIED -> "; " + finding.observed();
             default -> "";
         };
     }
@@ -139,10 +193,12 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
         String exits = mark.runsWithExit() == 0 ? "" : "exited with an error" + share(mark.runsWithExit(), mark);
         String alsoExits = exits.isEmpty() ? "" : "; " + exits;
         String need = mark.need()
-                .map(each -> need(each, mark.runs().get(mark.finding().run()).seed()))
+                .map(each -> need(each, mark))
+                .or(() -> mark.varied().map(each -> "; " + Mark.Kind.VARIED + ": " + each))
                 .orElse("");
         return switch (kind) {
             case PASSED -> exits;
+            case VARIED -> kind + ": " + mark.varied().orElseThrow() + alsoExits;
             case FAILED_CHECK ->
                 String.join(", ", mark.checks()) + share(mark.failedRuns().size(), mark) + need + alsoExits;
             case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
@@ -156,18 +212,18 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
         return " (" + runs + " of " + Numbers.counted(mark.runs().size(), "seed") + ")";
     }
 
-    private static String need(Mark.Need need, Seed first) {
-        String nouns = Variation.nouns(need.variations());
+    private static String need(Mark.Need need, Mark mark) {
+        String nouns = mark.nouns(need.variations());
         return need.passesWithout()
                 ? "; needs " + nouns + ", and passes without"
-                : "; seed " + first + " needs " + nouns;
+                : "; seed " + mark.runs().get(mark.finding().run()).seed() + " needs " + nouns;
     }
 
     private static String keys(List<Variation> variations) {
         return String.join("; ", Lists.transform(variations, Variation::key));
     }
 
-    private static Table data(List<Mark> marks) {
+    private static Table.Columns<Mark> data(List<Mark> marks) {
         return Table.of("students", "Students", marks)
                 .words("student", "student", mark -> mark.submission().student())
                 .words("folder", "folder", mark -> mark.submission().folder())
@@ -193,8 +249,7 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
                         "needs",
                         "needs",
                         mark -> mark.need().map(need -> keys(need.variations())).orElse(""))
-                .words("passesWithout", "passes without", mark -> mark.need().map(Mark.Need::passesWithout))
-                .build();
+                .words("passesWithout", "passes without", mark -> mark.need().map(Mark.Need::passesWithout));
     }
 
     /**
@@ -205,21 +260,29 @@ public record GradeReport(String scenario, ImmutableList<Seed> seeds, ImmutableL
     public Document ofStudent(Mark mark, List<Section> failure) {
         List<Section> sections = new ArrayList<>();
         String observed = mark.finding().observed();
-        if (!observed.isEmpty()) {
+        Score score = Score.of(mark, duties);
+        if (!duties.isEmpty()) {
+            sections.add(Duty.table(score.duties()));
+        }
+        if (!observed.isEmpty() && mark.finding().kind() != Mark.Kind.VARIED) {
             sections.add(new Paragraphs("reason", "Observed", ImmutableList.of(observed)));
+        }
+        if (mark.varied().isPresent()) {
+            sections.add(varied(List.of(mark)));
         }
         sections.addAll(failure);
         String why = why(mark);
         return Document.of(
                 mark.submission().student() + ": " + scenario,
                 status(List.of(mark.result()), false),
-                switch (mark.result()) {
-                    case PASSED ->
-                        "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
-                                + (why.isEmpty() ? "" : ", but a program " + why);
-                    case OPEN -> "open: " + why;
-                    case FAILED -> why;
-                },
+                (duties.isEmpty() ? "" : score + "; ")
+                        + switch (mark.result()) {
+                            case PASSED ->
+                                "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
+                                        + (why.isEmpty() ? "" : ", but a program " + why);
+                            case OPEN -> "open: " + why;
+                            case FAILED -> why;
+                        },
                 sections);
     }
 }

@@ -7,7 +7,9 @@ import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunSummary;
@@ -30,6 +32,10 @@ public record GradedRun(RunSummary summary) {
         GAVE_UP,
         /** A program of the teacher raised an exception or ended with an error. */
         TEACHER,
+        /** Only programs with a single thread were interrupted. */
+        ALONE,
+        /** One of its duties. */
+        DUTY,
         /** The components of {@link Evidence}. */
         LACK,
         CALM,
@@ -46,10 +52,11 @@ public record GradedRun(RunSummary summary) {
 
     private static final Pattern OF_CHECKER = Pattern.compile("'finally checker .*?' was not tested: (.*)");
 
-    static GradedRun of(RunResult result, Evidence evidence, ImmutableMap<Note, String> incidents) {
+    static GradedRun of(RunResult result, Evidence evidence, ImmutableMap<Note, String> incidents, List<Duty> duties) {
         RunSummary run = RunSummary.of(result);
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(run.warnings());
         incidents.forEach((note, text) -> warnings.add(note.prefix() + text));
+        duties.forEach(duty -> warnings.add(Note.DUTY.prefix() + duty.line()));
         warnings.add(Note.LACK.prefix() + evidence.lack(), Note.CALM.prefix() + evidence.isCalm());
         evidence.endings().forEach((node, ending) -> warnings.add(Note.ENDING.prefix() + node + " " + ending));
         return new GradedRun(run.withWarnings(warnings.build()));
@@ -68,6 +75,27 @@ public record GradedRun(RunSummary summary) {
 
     Optional<String> note(Note kind) {
         return notes(kind).stream().findFirst();
+    }
+
+    List<Duty> duties() {
+        return notes(Note.DUTY).stream().map(Duty::parse).toList();
+    }
+
+    /** The failed duties of a check in place of that check, if it has any. */
+    Stream<RunSummary.Failure> byDuty(RunSummary.Failure failure) {
+        List<RunSummary.Failure> parts = duties().stream()
+                .filter(duty -> duty.check().equals(failure.check()) && duty.status() == Status.FAIL)
+                .map(duty -> new RunSummary.Failure(duty.name(), duty.reason()))
+                .toList();
+        return parts.isEmpty() ? Stream.of(failure) : parts.stream();
+    }
+
+    /** What some variations have changed in this run. */
+    String nouns(List<Variation> variations) {
+        String nouns = Variation.nouns(variations);
+        return note(Note.ALONE)
+                .map(pauses -> nouns.replace(Variation.nouns(List.of(Variation.SWITCHES)), pauses))
+                .orElse(nouns);
     }
 
     /** Those of the run itself. */

@@ -12,6 +12,7 @@ import dsim.scenarios.hunt.Aim;
 import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.hunt.Minimizer;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel. */
 public final class Grading {
@@ -75,20 +77,69 @@ public final class Grading {
     public Optional<Mark> mark(Submission submission, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(submission, variations, plan.seeds());
-            Mark.Finding finding = mark.finding();
-            boolean isShownByRun = finding.kind() == Mark.Kind.FAILED_CHECK
-                    || finding.kind() == Mark.Kind.ENDLESS
-                    || finding.kind() == Mark.Kind.UNTESTED
-                            && mark.runs().get(finding.run()).summary().outcome() == Status.VACUOUS;
-            ImmutableList<Variation> needed = isShownByRun ? needed(mark) : ImmutableList.of();
-            if (needed.isEmpty()) {
-                return Optional.of(mark);
+            if (mark.result() != Mark.Result.PASSED && !variations.isEmpty() && mayHavePoints(mark)) {
+                Mark plain = hunt(submission, ImmutableSet.of(), plan.seeds());
+                if (plain.hasPoints()) {
+                    return Optional.of(worsening(plain, mark).map(plain::with).orElse(plain));
+                }
             }
-            Mark without = hunt(submission, without(variations, needed), plan.seeds());
-            return Optional.of(mark.needing(new Mark.Need(needed, without.result() == Mark.Result.PASSED)));
+            return Optional.of(explained(mark));
         } catch (RunStoppedException e) {
             return Optional.empty();
         }
+    }
+
+    /** A checker names no duties in a run that a variation has cut short. */
+    private static boolean mayHavePoints(Mark mark) {
+        return mark.hasPoints()
+                || (mark.obstacle().isPresent()
+                                || mark.result() == Mark.Result.OPEN
+                                || mark.finding().kind() == Mark.Kind.ENDLESS)
+                        && Checker.isIn(Submission.compiled(mark.submission().draft()));
+    }
+
+    /** The mark with the variations that its result needs. */
+    private Mark explained(Mark mark) {
+        Mark.Finding finding = mark.finding();
+        boolean isShownByRun = finding.kind() == Mark.Kind.FAILED_CHECK
+                || finding.kind() == Mark.Kind.ENDLESS
+                || finding.kind() == Mark.Kind.UNTESTED
+                        && mark.runs().get(finding.run()).summary().outcome() == Status.VACUOUS;
+        ImmutableList<Variation> needed = isShownByRun ? needed(mark) : ImmutableList.of();
+        if (needed.isEmpty()) {
+            return mark;
+        }
+        Mark without = hunt(mark.submission(), without(mark.variations(), needed), plan.seeds());
+        return mark.needing(new Mark.Need(needed, without.result() == Mark.Result.PASSED));
+    }
+
+    /** What fails only with variations, or else why only they keep a student from passing. */
+    private Optional<Mark.Varied> worsening(Mark plain, Mark varied) {
+        List<String> further = new ArrayList<>(varied.checks());
+        further.removeAll(plain.checks());
+        for (int i = 0; i < varied.runs().size(); i++) {
+            GradedRun run = varied.runs().get(i);
+            for (RunSummary.Failure failure : varied.failedIn(run)) {
+                if (further.contains(failure.check())) {
+                    ImmutableList<Variation> needed =
+                            needed(varied, i, single -> single.checks().contains(failure.check()));
+                    String observed = "seed " + run.seed() + ": " + failure.check() + ": " + failure.says();
+                    return Optional.of(new Mark.Varied(
+                            String.join(", ", further),
+                            run.nouns(needed),
+                            new Mark.Finding(Mark.Kind.FAILED_CHECK, i, observed),
+                            varied.variations()));
+                }
+            }
+        }
+        if (plain.result() != Mark.Result.PASSED) {
+            return Optional.empty();
+        }
+        Mark.Finding finding = varied.finding();
+        ImmutableList<Variation> needed =
+                needed(varied, finding.run(), single -> single.result() != Mark.Result.PASSED);
+        return Optional.of(
+                new Mark.Varied(finding.kind().toString(), varied.nouns(needed), finding, varied.variations()));
     }
 
     /**
@@ -118,14 +169,22 @@ public final class Grading {
     /** The fewest variations with which the seed that decides a mark still has its outcome. */
     private ImmutableList<Variation> needed(Mark mark) {
         Mark.Finding finding = mark.finding();
-        Seed seed = plan.seeds().get(finding.run());
         Status outcome = finding.run() < mark.runs().size()
                 ? mark.runs().get(finding.run()).summary().outcome()
                 : Status.FAIL;
-        return Minimizer.minimal(mark.variations().asList(), left -> {
-            Mark single = hunt(mark.submission(), ImmutableSet.copyOf(left), ImmutableList.of(seed));
-            return single.runs().isEmpty() || single.runs().get(0).summary().outcome() == outcome;
-        });
+        return needed(
+                mark,
+                finding.run(),
+                single -> single.runs().isEmpty()
+                        || single.runs().get(0).summary().outcome() == outcome);
+    }
+
+    /** The fewest variations with which the mark of a single seed still shows something. */
+    private ImmutableList<Variation> needed(Mark mark, int run, Predicate<Mark> shows) {
+        List<Seed> seed = plan.seeds().subList(run, run + 1);
+        return Minimizer.minimal(
+                mark.variations().asList(),
+                left -> shows.test(hunt(mark.submission(), ImmutableSet.copyOf(left), seed)));
     }
 
     /** Throws a {@link RunStoppedException} if a run was stopped. */
@@ -142,7 +201,7 @@ public final class Grading {
         return Mark.of(submission, variations, runs, obstacle);
     }
 
-    /** A student who is slow and has failed gets no further seeds. */
+    /** A student who is slow and has failed gets no further seeds, unless points depend on them. */
     private void hunt(
             Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds, List<GradedRun> runs) {
         ScenarioDraft draft = submission.varied(variations);
@@ -156,8 +215,8 @@ public final class Grading {
                 remarks.accept(submission.folder() + " has taken "
                         + watch.elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size() + " seeds");
             }
-            if (isSlow
-                    && Mark.of(submission, variations, runs, Optional.empty()).result() == Mark.Result.FAILED) {
+            Mark soFar = Mark.of(submission, variations, runs, Optional.empty());
+            if (isSlow && soFar.result() == Mark.Result.FAILED && !soFar.hasPoints()) {
                 return;
             }
             GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), submission)));
@@ -181,10 +240,15 @@ public final class Grading {
                 .collect(ImmutableSet.toImmutableSet()));
         Evidence.Endings endings = new Evidence.Endings();
         TimeLimit limit = new TimeLimit(clock, plan.runLimit());
-        RunResult result = ScenarioRun.evaluate(aimed, events, incidents, endings, limit);
+        JudgedDuties duties = new JudgedDuties();
+        RunResult result = ScenarioRun.evaluate(aimed, events, incidents, endings, duties, limit);
         limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
+        int planned = scenario.faults().entries().size();
         GradedRun run = GradedRun.of(
-                result, Evidence.of(result, scenario.faults().entries().size(), endings), incidents.first());
+                result,
+                Evidence.of(result, planned, endings),
+                incidents.first(),
+                duties.of(result, submission.checksWithPoints(), planned));
         if (run.failure(ScenarioRun.NOT_STOPPED).isPresent()) {
             throw new RunStoppedException("interrupted");
         }

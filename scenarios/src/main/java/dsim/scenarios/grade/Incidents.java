@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.StepListener;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
-final class Incidents implements TraceSink {
+final class Incidents implements StepListener {
 
     /** Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have spoilt. */
     private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error");
@@ -30,6 +30,8 @@ final class Incidents implements TraceSink {
     private final Map<Address, ProgramObservation> lastWords = new HashMap<>();
     private final Set<Address> showUsage = new HashSet<>();
     private final Map<GradedRun.Note, String> first = new EnumMap<>(GradedRun.Note.class);
+
+    private boolean hasSwitchedThreads;
 
     Incidents(ImmutableSet<Address> ofTeacher) {
         this.ofTeacher = ofTeacher;
@@ -56,6 +58,19 @@ final class Incidents implements TraceSink {
             first.putIfAbsent(
                     kindOfExit(node, event.timeNanos()),
                     node.host() + " exited with status " + exited.status() + lastWords(node));
+        }
+    }
+
+    @Override
+    public void onStep(Address node, boolean hasDeadline) {}
+
+    @Override
+    public void onPreemption(Address node, int threads) {
+        hasSwitchedThreads |= threads > 1;
+        if (hasSwitchedThreads) {
+            first.remove(GradedRun.Note.ALONE);
+        } else {
+            first.put(GradedRun.Note.ALONE, "pauses that reorder the events of its sockets");
         }
     }
 

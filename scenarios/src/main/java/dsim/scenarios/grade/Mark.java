@@ -25,13 +25,15 @@ import java.util.stream.Stream;
  * @param runs in the order of the seeds; they end early where further seeds would tell nothing new
  * @param obstacle why the next run had no result
  * @param need the variations without which the first failing or untested seed passes
+ * @param varied what only a variation shows, where there are points; the runs then have no variations
  */
 public record Mark(
         Submission submission,
         ImmutableSet<Variation> variations,
         ImmutableList<GradedRun> runs,
         Optional<ProgramException> obstacle,
-        Optional<Need> need) {
+        Optional<Need> need,
+        Optional<Varied> varied) {
 
     /**
      * The variations that a failure needs.
@@ -39,6 +41,21 @@ public record Mark(
      * @param passesWithout whether the student passes with all seeds if they are left out
      */
     public record Need(ImmutableList<Variation> variations, boolean passesWithout) {}
+
+    /**
+     * A result that is worse with variations than without. It costs no points, so the teacher decides on it.
+     *
+     * @param what the duties or checks that fail, or why the result is open
+     * @param needs the variations that this needs, in words
+     * @param variations those that the seeds drew
+     */
+    public record Varied(String what, String needs, Finding finding, ImmutableSet<Variation> variations) {
+
+        @Override
+        public String toString() {
+            return what + " (needs " + needs + ")";
+        }
+    }
 
     public enum Result {
         PASSED,
@@ -64,7 +81,8 @@ public record Mark(
         TEACHERS_PROGRAM(Result.OPEN, "the teacher's program failed"),
         OTHER_WORDING(Result.OPEN, "other wording or no output"),
         LEFT_OPEN(Result.OPEN, "the checker cannot tell"),
-        UNTESTED(Result.OPEN, "nothing tested");
+        UNTESTED(Result.OPEN, "nothing tested"),
+        VARIED(Result.OPEN, "only with a variation");
 
         private final Result result;
         private final String words;
@@ -96,7 +114,8 @@ public record Mark(
             ImmutableSet<Variation> variations,
             List<GradedRun> runs,
             Optional<ProgramException> obstacle) {
-        return new Mark(submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty());
+        return new Mark(
+                submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty(), Optional.empty());
     }
 
     /** The first reason that applies. */
@@ -124,11 +143,15 @@ public record Mark(
                                 ? Optional.of(String.join("; ", run.warnings()))
                                 : Optional.empty()))
                 .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
-                .or(() -> Optional.of(new Finding(Kind.UNTESTED, 0, "no random fault had an effect"))
-                        .filter(any ->
-                                runs.stream().allMatch(run -> run.evidence().isCalm())))
+                .or(this::calm)
+                .or(() -> varied.map(each -> new Finding(Kind.VARIED, each.finding.run, each.finding.observed)))
                 .or(() -> first(Kind.PASSED, Mark::exit))
                 .orElse(new Finding(Kind.PASSED, 0, ""));
+    }
+
+    Optional<Finding> calm() {
+        return Optional.of(new Finding(Kind.UNTESTED, 0, "no random fault had an effect"))
+                .filter(any -> runs.stream().allMatch(run -> run.evidence().isCalm()));
     }
 
     private Kind kindOf(ProgramException cause) {
@@ -155,7 +178,7 @@ public record Mark(
         return Optional.of(run.ownFailures(hasOtherWording))
                 .filter(failures -> !failures.isEmpty())
                 .map(failures -> Stream.concat(
-                                failures.stream().map(each -> each.check() + ": " + each.says()),
+                                failures.stream().flatMap(run::byDuty).map(each -> each.check() + ": " + each.says()),
                                 run.note(GradedRun.Note.GAVE_UP)
                                         .map(Stream::of)
                                         .orElseGet(() -> run.hints().limit(2)))
@@ -205,17 +228,35 @@ public record Mark(
         return runs.stream().filter(run -> exit(run).isPresent()).count();
     }
 
-    /** The names of the checks that failed with any seed. */
+    /** The duties, and the checks without duties, that have failed with any seed. */
     List<String> checks() {
-        boolean hasOtherWording = hasOtherWording();
         return failedRuns().stream()
-                .flatMap(run -> run.ownFailures(hasOtherWording).stream())
+                .flatMap(run -> failedIn(run).stream())
                 .map(RunSummary.Failure::check)
                 .distinct()
                 .toList();
     }
 
+    /** The same for one run, with their reasons. */
+    List<RunSummary.Failure> failedIn(GradedRun run) {
+        return run.ownFailures(hasOtherWording()).stream().flatMap(run::byDuty).toList();
+    }
+
+    /** What some variations have changed in the run that decides this mark. */
+    String nouns(List<Variation> some) {
+        int run = finding().run;
+        return run < runs.size() ? runs.get(run).nouns(some) : Variation.nouns(some);
+    }
+
+    boolean hasPoints() {
+        return !Score.dutiesOf(Stream.of(this)).isEmpty();
+    }
+
     Mark needing(Need variationsOfFailure) {
-        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure));
+        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure), varied);
+    }
+
+    Mark with(Varied worse) {
+        return new Mark(submission, variations, runs, obstacle, need, Optional.of(worse));
     }
 }

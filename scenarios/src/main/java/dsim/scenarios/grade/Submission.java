@@ -1,11 +1,23 @@
 package dsim.scenarios.grade;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
+import dsim.document.Status;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Variations;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
+import dsim.scenarios.run.ClaimText;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;
+import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,11 +25,19 @@ import java.util.Set;
  * The work of one student.
  *
  * @param draft the scenario with the student's folder and values, without variations
+ * @param groups those that run the student's programs
  * @param teachers the groups that run the teacher's own programs
+ * @param checksWithPoints by their position in the scenario
  * @param lack the files that are missing, if any
  */
 public record Submission(
-        String student, String folder, ScenarioDraft draft, ImmutableSet<String> teachers, Optional<Lack> lack) {
+        String student,
+        String folder,
+        ScenarioDraft draft,
+        ImmutableSet<String> groups,
+        ImmutableSet<String> teachers,
+        ImmutableMap<Integer, Duty> checksWithPoints,
+        Optional<Lack> lack) {
 
     /**
      * Files that a folder lacks.
@@ -25,6 +45,38 @@ public record Submission(
      * @param hasPrograms whether it has others, which may be meant
      */
     public record Lack(String text, boolean hasPrograms) {}
+
+    /** The work of a student, with the scenario as it was read for that folder. */
+    public static Submission of(
+            String student, String folder, ParseResult reading, Set<String> groups, Optional<Lack> lack) {
+        Scenario scenario = reading.orThrow();
+        ScenarioDraft draft = reading.draft().orElseThrow();
+        ImmutableSet<String> teachers = scenario.groups().stream()
+                .filter(Group::runsPrograms)
+                .map(Group::name)
+                .filter(group -> !groups.contains(group))
+                .collect(ImmutableSet.toImmutableSet());
+        return new Submission(
+                student, folder, draft, ImmutableSet.copyOf(groups), teachers, checksWithPoints(draft, scenario), lack);
+    }
+
+    private static ImmutableMap<Integer, Duty> checksWithPoints(ScenarioDraft draft, Scenario scenario) {
+        ImmutableMap.Builder<Integer, Duty> checks = ImmutableMap.builder();
+        Multiset<String> seen = HashMultiset.create();
+        ImmutableList<Tree> written = draft.list("expect");
+        for (int i = 0; i < written.size(); i++) {
+            if (written.get(i) instanceof Tree.Mapping entry
+                    && entry.value("points").orElse(null) instanceof Tree.Leaf leaf
+                    && !leaf.isNothing()) {
+                String check = ClaimText.of(scenario.claims().get(i));
+                int earlier = seen.add(check, 1);
+                String name = earlier == 0 ? check : check + " #" + (earlier + 1);
+                BigDecimal points = BigDecimal.valueOf(ValueTypes.NUMBER.parse(leaf.text()));
+                checks.put(i, new Duty(check, name, points, Status.VACUOUS, "", Optional.empty(), ImmutableList.of()));
+            }
+        }
+        return checks.buildOrThrow();
+    }
 
     /** The scenario in which the seed draws these variations of the student's programs. */
     public ScenarioDraft varied(Set<Variation> variations) {

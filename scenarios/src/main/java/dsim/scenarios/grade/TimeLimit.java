@@ -5,6 +5,7 @@ import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.document.Numbers;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -22,6 +23,7 @@ final class TimeLimit implements StepListener {
     private final Duration limit;
     private boolean isExceeded;
     private long messages;
+    private String place = "";
 
     TimeLimit(Ticker clock, Duration limit) {
         this.watch = Stopwatch.createStarted(clock);
@@ -39,11 +41,16 @@ final class TimeLimit implements StepListener {
     @Override
     public void on(TraceEvent event) {
         messages += event.kind() == TraceEvent.Kind.SEND ? 1 : 0;
+        if (isExceeded
+                && event.subject() instanceof ProgramObservation.Waiting waiting
+                && !waiting.places().isEmpty()) {
+            place = "; " + event.node().host() + " was at " + String.join(", ", waiting.places());
+        }
     }
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of(TraceEvent.Kind.SEND);
+        return ImmutableSet.of(TraceEvent.Kind.SEND, TraceEvent.Kind.OBSERVATION);
     }
 
     /**
@@ -56,7 +63,7 @@ final class TimeLimit implements StepListener {
         if (isExceeded) {
             throw new ProgramException("seed " + result.scenario().seed() + " had reached only "
                     + RunReport.time(result.virtualNanos()) + " after " + Quantity.DURATION.text(limit.toNanos())
-                    + " of real time and " + Numbers.counted(messages, "message") + " (--for allows more)"
+                    + " of real time and " + Numbers.counted(messages, "message") + " (--for allows more)" + place
                     + exit.map(text -> "; " + text).orElse(""));
         }
     }

@@ -1,5 +1,6 @@
 package dsim.scenarios.program;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
@@ -41,8 +42,21 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
      *
      * @param status passed, failed, or vacuous if it cannot judge the run
      * @param reason empty if the run has passed
+     * @param atNanos when the run has failed, if the checker says so
+     * @param nodes where it has failed
+     * @param duties its named parts
      */
-    public record Result(Status status, String reason) {}
+    public record Result(
+            Status status,
+            String reason,
+            Optional<Long> atNanos,
+            ImmutableList<String> nodes,
+            ImmutableList<Duty> duties) {
+
+        public Result(Status status, String reason) {
+            this(status, reason, Optional.empty(), ImmutableList.of(), ImmutableList.of());
+        }
+    }
 
     /** The check as the expectations of a scenario hold it. */
     public CheckDefinition<C> definition() {

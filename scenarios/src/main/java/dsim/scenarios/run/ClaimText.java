@@ -7,14 +7,14 @@ import java.math.MathContext;
 import java.time.Duration;
 
 /** Formats an expectation in one line, such as {@code eventually leader-agreed within 6s after crash}. */
-final class ClaimText {
+public final class ClaimText {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final MathContext OBSERVED = new MathContext(9);
 
     private ClaimText() {}
 
-    static String of(ExpectationSpec claim) {
+    public static String of(ExpectationSpec claim) {
         if (claim instanceof ExpectationSpec.Always always) {
             return "always " + always.check().name();
         } else if (claim instanceof ExpectationSpec.Eventually eventually) {

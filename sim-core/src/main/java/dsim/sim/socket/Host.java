@@ -117,6 +117,16 @@ public final class Host {
                 .map(Address::port);
     }
 
+    /** The first of the ports on which a node accepts connections or datagrams now. */
+    public Optional<Integer> listeningPortOf(String nodeName) {
+        return all.ofNode(nodeName).stream()
+                .flatMap(host -> host.bindings.values().stream())
+                .filter(each ->
+                        each.isListening || each.kind == Transport.Kind.DATAGRAM && each.reuse != Reuse.IMPLICIT)
+                .map(each -> each.local.port())
+                .findFirst();
+    }
+
     /** Where others reach the first socket of a kind. */
     Optional<Address> firstBound(Transport.Kind kind) {
         return Optional.ofNullable(firstBound.get(kind));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** One process of a program, in lock step with the simulation. See {@code node.py}. */
 final class NodeProgram implements Program {
@@ -74,7 +75,10 @@ final class NodeProgram implements Program {
     }
 
     private int portOf(String other) {
-        return machine.host().firstPortOf(other).orElseGet(() -> {
+        Optional<Integer> listening = node.config().edition().isAtLeast(ProgramSettings.Edition.FOURTH)
+                ? machine.host().listeningPortOf(other)
+                : Optional.empty();
+        return listening.or(() -> machine.host().firstPortOf(other)).orElseGet(() -> {
             run.warn(node, "{port:" + other + "} is 0, since " + other + " has not bound a port yet");
             return 0;
         });
@@ -146,7 +150,10 @@ final class NodeProgram implements Program {
                         node,
                         StuckThreads.starved(
                                 words.get(0).equals("common"), Long.parseLong(words.get(1)), texts(words, 2)));
-            case "preempted" -> machine.emit(new ProgramObservation.Preempted(text(words, 0)));
+            case "preempted" -> {
+                machine.emit(new ProgramObservation.Preempted(text(words, 0)));
+                listeners.forEach(listener -> listener.onPreemption(machine.self(), Integer.parseInt(words.get(1))));
+            }
             case "warning" -> run.warn(node, text(words, 0));
             case "read" -> run.onRead(Path.of(text(words, 0)));
             case "lost" -> sockets.reportLoss(words);
@@ -191,7 +198,12 @@ final class NodeProgram implements Program {
         } else if (statusOrDeadline >= 0) {
             machine.wakeAt(Duration.ofNanos(statusOrDeadline));
         }
-        listeners.forEach(listener -> listener.onStep(machine.self(), statusOrDeadline >= 0));
+        try {
+            listeners.forEach(listener -> listener.onStep(machine.self(), statusOrDeadline >= 0));
+        } catch (RuntimeException stop) {
+            onEndOfRun(); // reports the lines at which the program was stopped
+            throw stop;
+        }
     }
 
     private static String text(List<String> words, int index) {

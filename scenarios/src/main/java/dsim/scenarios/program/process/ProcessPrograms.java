@@ -84,6 +84,8 @@ public final class ProcessPrograms implements Programs {
                 disks.put(
                         node.name(),
                         ImmutableMap.of(
+                                "command",
+                                node.commandLine(),
                                 "disk",
                                 run.latestDisk(node).toString(),
                                 "cwd",

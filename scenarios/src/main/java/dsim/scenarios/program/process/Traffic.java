@@ -6,13 +6,15 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MapMaker;
 import com.google.common.collect.Sets;
+import dsim.actor.ByteString;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.WatchRule;
+import dsim.sim.socket.Packet;
+import dsim.sim.socket.PacketSink;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * The messages of a run that rules or checkers read. A sink must not cause events, so the messages of a node wait here until its
  * program takes them, within the same step.
  */
-final class Traffic implements TraceSink {
+final class Traffic implements PacketSink {
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
             Sets.immutableEnumSet(TraceEvent.Kind.SEND, TraceEvent.Kind.DELIVER);
@@ -43,6 +45,8 @@ final class Traffic implements TraceSink {
 
     private final Map<Payload, String> descriptions = new MapMaker().weakKeys().makeMap();
 
+    private ByteString sentLast = ByteString.empty();
+
     Traffic(List<ProgramNode> nodes, boolean keepsAll) {
         this.keepsAll = keepsAll;
         for (ProgramNode node : nodes) {
@@ -50,6 +54,11 @@ final class Traffic implements TraceSink {
                 unread.put(node.name(), new ArrayDeque<>());
             }
         }
+    }
+
+    @Override
+    public void beforeSend(Packet packet) {
+        sentLast = packet.bytes();
     }
 
     @Override
@@ -94,7 +103,8 @@ final class Traffic implements TraceSink {
                 (isSent ? event.node() : event.peer()).host(),
                 (isSent ? event.peer() : event.node()).host(),
                 MessageTypes.nameOf(subject),
-                subject instanceof Payload payload ? contentOf(payload) : subject.toString());
+                subject instanceof Payload payload ? contentOf(payload) : subject.toString(),
+                subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast : ByteString.empty());
     }
 
     /** The text of a message, which its payload has only in a short form. */

@@ -3,17 +3,20 @@ package dsim.scenarios.program.python;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.io.Resources;
 import dsim.actor.Address;
-import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.process.Directories;
 import dsim.sim.socket.ProgramException;
+import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,13 +30,10 @@ record CheckerProcess(Checker<?> checker, Path directory) {
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
 
-    /** By the exit status of the script. Any other status means that the checker is broken. */
-    private static final ImmutableList<Status> RESULTS = ImmutableList.of(Status.PASS, Status.FAIL, Status.VACUOUS);
-
     /**
      * Calls the checker, and removes the directory.
      *
-     * @param disks for each node, where its files and its working directory are
+     * @param disks for each node, its command line, and where its files and its working directory are
      * @throws ProgramException if it raises another exception than {@code AssertionError}, or does not end
      */
     Checker.Result call(
@@ -56,15 +56,25 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                                     .map(CheckerProcess::json)
                                     .toList(),
                             "nodes",
-                            disks)));
+                            disks,
+                            "cells",
+                            checker.cells())));
+            try (OutputStream data = new BufferedOutputStream(Files.newOutputStream(directory.resolve("data")))) {
+                for (Checker.Sent sent : messages) {
+                    data.write(sent.message().data().toByteArray());
+                }
+            }
             int status = execute();
             Path answer = directory.resolve("answer");
             if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");
-            } else if (status >= RESULTS.size()) {
+            } else if (status != 0) {
                 throw broken(Files.readString(answer));
             }
-            return new Checker.Result(RESULTS.get(status), Files.readString(answer));
+            ImmutableList<Duty> parts = ImmutableList.copyOf(Lists.transform(Files.readAllLines(answer), Duty::parse));
+            Duty whole = parts.get(0);
+            return new Checker.Result(
+                    whole.status(), whole.reason(), whole.atNanos(), whole.nodes(), parts.subList(1, parts.size()));
         } finally {
             Directories.remove(directory);
         }
@@ -78,7 +88,8 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                 message.sender(),
                 message.receiver(),
                 message.type(),
-                message.content());
+                message.content(),
+                message.data().size());
     }
 
     private static List<Object> json(FaultReport.Line fault) {
@@ -98,7 +109,10 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                 .directory(new File(checker.folder()))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
+        Map<String, String> ofUser = ImmutableMap.copyOf(builder.environment());
         ForkServer.setEnvironment(builder.environment(), 1);
+        Maps.filterKeys(ofUser, name -> !name.equals("PYTHONOPTIMIZE")) // it would remove each assert
+                .forEach(builder.environment()::putIfAbsent);
         Process process = builder.start();
         try {
             process.getOutputStream().close();

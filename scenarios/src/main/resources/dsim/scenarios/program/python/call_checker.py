@@ -1,20 +1,25 @@
 """Calls `check(run)` of a user's file: `call_checker.py FILE`, with the run in `run.json` beside this script.
 
-It writes `answer` there, and exits with one of the four statuses below.
+The bytes of the messages follow each other in `data`. It writes `answer` there: a line for the whole check and one for
+each duty, as Duty.java reads them. If the checker has a defect, it writes what has happened, and exits with 3.
 """
 
 from __future__ import annotations
 
 import json
+import math
 import os
 import random
 import runpy
 import sys
 import traceback
-from typing import Any, NamedTuple, NoReturn
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any, BinaryIO, NamedTuple, NoReturn
 
 TEXT_MAX = 2000
-PASSED, FAILED, OPEN, BROKEN = range(4)
+PASSED, FAILED, OPEN = "PASS", "FAIL", "VACUOUS"
+BROKEN = 3
 
 
 class Line(NamedTuple):
@@ -25,9 +30,7 @@ class Line(NamedTuple):
     text: str
 
 
-class Message(NamedTuple):
-    """A message between two nodes. `arrived` is the time of its arrival, or None."""
-
+class _Message(NamedTuple):
     time: float
     arrived: float | None
     sender: str
@@ -36,8 +39,25 @@ class Message(NamedTuple):
     content: str
 
 
+class Message(_Message):
+    """A message between two nodes. `arrived` is the time of its arrival, or None. Checkers may unpack six fields."""
+
+    data = b""
+
+
+class _Verdict(NamedTuple):
+    status: str
+    reason: str = ""
+    time: float | None = None
+    nodes: tuple[str, ...] = ()
+
+
 class _Open(BaseException):
     pass
+
+
+class _Failure(AssertionError):
+    verdict: _Verdict
 
 
 class Fault(NamedTuple):
@@ -50,20 +70,51 @@ class Fault(NamedTuple):
 
 
 class Run:
-    def __init__(self, data: dict[str, Any]) -> None:
+    def __init__(self, data: dict[str, Any], content: BinaryIO) -> None:
         self.lines = [Line(at / 1e9, node, text) for at, node, text in data["lines"]]
-        self.messages = [
-            Message(at / 1e9, None if arrived < 0 else arrived / 1e9, *rest) for at, arrived, *rest in data["messages"]
-        ]
+        self.messages = []
+        for at, arrived, *rest, size in data["messages"]:
+            self.messages.append(Message(at / 1e9, None if arrived < 0 else arrived / 1e9, *rest))
+            self.messages[-1].data = content.read(size)
         self.faults = [
             Fault(at / 1e9, None if lasting < 0 else (at + lasting) / 1e9, text, nodes)
             for at, lasting, text, nodes in data["faults"]
         ]
         self.nodes = list(data["nodes"])
+        self.commands = {node: place["command"] for node, place in data["nodes"].items()}
+        self.cells: dict[str, str] = data["cells"]
         self._places: dict[str, dict[str, str]] = data["nodes"]
+        self._duties: dict[str, tuple[float, _Verdict]] = {}
+        self._is_in_duty = False
+
+    @contextmanager
+    def duty(self, name: str, points: float = 1) -> Iterator[None]:
+        """Judges a named part of the check. Its failure ends only the block. Of several blocks, the worst counts."""
+        name = _plain(name)
+        known, earlier = self._duties.get(name, (points, _Verdict(PASSED)))
+        if not name or self._is_in_duty:
+            raise ValueError("a duty needs a name, and cannot be inside another")
+        if not 0 <= points < math.inf or points != known:
+            raise ValueError(f"the points of '{name}' have to be 0 or more, and the same in all its blocks")
+        verdict = _Verdict(PASSED)
+        self._is_in_duty = True
+        try:
+            yield
+        except (AssertionError, _Open) as error:
+            verdict = _verdict(error)
+        finally:
+            self._is_in_duty = False
+        self._duties[name] = points, _worst([earlier, verdict])
+
+    def fail(self, reason: str, time: float | None = None, nodes: Iterable[str] = ()) -> NoReturn:
+        """Fails the duty or the check, at a time of the run and at some nodes."""
+        failure = _Failure(reason)
+        names = (nodes,) if isinstance(nodes, str) else tuple(map(str, nodes))
+        failure.verdict = _Verdict(FAILED, reason, None if time is None else min(max(time, 0), 1e9), names)
+        raise failure
 
     def leave_open(self, reason: str) -> NoReturn:
-        """Ends the check without a verdict."""
+        """Ends the duty or the check without a verdict."""
         raise _Open(reason)
 
     def files(self, node: str) -> dict[str, str]:
@@ -100,6 +151,35 @@ def _place(error: BaseException) -> tuple[str, str]:
     return (f"{os.path.relpath(own[-1].filename)}:{own[-1].lineno}", own[-1].line or "") if own else ("", "")
 
 
+def _plain(text: object) -> str:
+    return " ".join(str(text).split())[:TEXT_MAX]
+
+
+def _verdict(error: AssertionError | _Open) -> _Verdict:
+    if isinstance(error, _Failure):
+        return error.verdict
+    if isinstance(error, _Open):
+        return _Verdict(OPEN, str(error))
+    return _Verdict(FAILED, str(error) or ": ".join(_place(error)))
+
+
+def _worst(verdicts: list[_Verdict]) -> _Verdict:
+    return min(verdicts, key=lambda verdict: (FAILED, OPEN, PASSED).index(verdict.status))
+
+
+def _line(name: str, points: float, verdict: _Verdict) -> str:
+    nanos = "" if verdict.time is None else round(verdict.time * 1e9)
+    fields = "", name, f"{points:.6f}", verdict.status, verdict.reason, nanos, " ".join(verdict.nodes)
+    return "\t".join(map(_plain, fields))
+
+
+def _judged(run: Run, rest: _Verdict) -> str:
+    """The check is as bad as its worst part."""
+    parts = [each._replace(reason=f"{name}: {each.reason}") for name, (_, each) in run._duties.items()]
+    whole = _line("", 0, _worst([*parts, rest]))
+    return "\n".join([whole, *(_line(name, *duty) for name, duty in run._duties.items())])
+
+
 def _call(file: str, run: Run) -> tuple[int, str]:
     try:
         check = runpy.run_path(os.path.abspath(file), run_name="checker").get("check")
@@ -107,25 +187,24 @@ def _call(file: str, run: Run) -> tuple[int, str]:
             return BROKEN, "has no function check(run)"
         if check(run) is False:
             return BROKEN, "returned False: to object, raise an AssertionError, as in `assert CONDITION, 'why'`"
-    except AssertionError as error:
-        return FAILED, str(error) or ": ".join(_place(error))
-    except _Open as reason:
-        return OPEN, str(reason)
+    except (AssertionError, _Open) as error:
+        return 0, _judged(run, _verdict(error))
     except BaseException as error:
         where = _place(error)[0]
-        return BROKEN, f"raised {type(error).__name__}: {error}" + (where and f" at {where}")
-    return PASSED, ""
+        return BROKEN, _plain(f"raised {type(error).__name__}: {error}" + (where and f" at {where}"))
+    return 0, _judged(run, _Verdict(PASSED))
 
 
 def main() -> None:
     directory = os.path.dirname(__file__)
     with open(os.path.join(directory, "run.json"), encoding="utf-8") as data:
-        run = Run(json.load(data))
+        with open(os.path.join(directory, "data"), "rb") as content:
+            run = Run(json.load(data), content)
     sys.path[0] = os.getcwd()
     random.seed(0)
     status, text = _call(sys.argv[1], run)
     with open(os.path.join(directory, "answer"), "w", encoding="utf-8", errors="replace") as answer:
-        answer.write(" ".join(text.split())[:TEXT_MAX])
+        answer.write(text)
     os._exit(status)
 
 

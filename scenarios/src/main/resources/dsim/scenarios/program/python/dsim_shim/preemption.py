@@ -131,13 +131,13 @@ def _stall(place: _Place) -> None:
     _budget, _refilled_at = min(LONGEST_STALL, _budget + REFILL * (began - _refilled_at)), began
     longest = LONGEST_STALL >> int(place.draws.random() * 7)
     if longest <= _budget:
-        channel.send("preempted", reports.portable(place.line))
+        channel.send("preempted", reports.portable(place.line), len(scheduler.tasks))
         _budget -= longest
         turns = TURNS[int(place.draws.random() * len(TURNS))] if _stays_away else 1
         scheduler.wait(lambda: scheduler.switches - switches >= turns, longest / 1e9)
         _budget += max(0, longest - (scheduler.now - began))
     elif any(task is not scheduler.current and task.is_ready() for task in scheduler.tasks):
-        channel.send("preempted", reports.portable(place.line))
+        channel.send("preempted", reports.portable(place.line), len(scheduler.tasks))
         scheduler.let_others_run()
 
 

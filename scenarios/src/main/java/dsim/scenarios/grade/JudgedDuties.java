@@ -1,0 +1,80 @@
+package dsim.scenarios.grade;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.check.Verdict;
+import dsim.document.Status;
+import dsim.fault.FaultReport;
+import dsim.scenarios.program.Duty;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects what has points in one run: the duties of its checkers, and its checks with the key {@code points}. */
+final class JudgedDuties implements Duty.Listener {
+
+    private final List<Duty> ofCheckers = new ArrayList<>();
+
+    @Override
+    public void onDuties(List<Duty> duties) {
+        ofCheckers.addAll(duties);
+    }
+
+    @Override
+    public void on(TraceEvent event) {}
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return ImmutableSet.of();
+    }
+
+    /**
+     * The duties of a finished run. None passes if the run was not the test that the scenario plans.
+     *
+     * @param checks those with points, by their position in the scenario
+     * @param planned how many of the faults were not drawn
+     */
+    ImmutableList<Duty> of(RunResult result, Map<Integer, Duty> checks, int planned) {
+        List<Duty> all = new ArrayList<>(ofCheckers);
+        checks.forEach((index, duty) -> all.add(judged(duty, result.verdicts().get(index))));
+        Optional<String> doubt = doubt(result, planned);
+        return all.stream()
+                .map(duty -> duty.status() == Status.PASS && doubt.isPresent()
+                        ? duty.judged(Status.VACUOUS, doubt.get())
+                        : duty)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private static Duty judged(Duty duty, Verdict verdict) {
+        if (verdict.holds()) {
+            return verdict.evaluated() == 0
+                    ? duty.judged(Status.VACUOUS, RunReport.explanation(verdict))
+                    : duty.judged(Status.PASS, "");
+        }
+        return new Duty(
+                verdict.name(),
+                duty.name(),
+                duty.points(),
+                Status.FAIL,
+                RunReport.explanation(verdict),
+                Optional.of(verdict.atNanos()),
+                verdict.node().equals(TraceEvent.noNode())
+                        ? ImmutableList.of()
+                        : ImmutableList.of(verdict.node().host()));
+    }
+
+    private static Optional<String> doubt(RunResult result, int planned) {
+        if (result.verdicts().size() > result.scenario().claims().size()) {
+            return Optional.of("the run ended early");
+        }
+        ImmutableList<FaultReport.Line> faults = result.ledger().lines();
+        return faults.stream()
+                .filter(fault -> fault.isIdle() && faults.size() == planned)
+                .map(fault -> "the fault '" + fault.entry().text() + "' had no effect")
+                .findFirst();
+    }
+}

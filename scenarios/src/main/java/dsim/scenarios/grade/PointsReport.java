@@ -1,0 +1,72 @@
+package dsim.scenarios.grade;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.Status;
+import dsim.document.Table;
+import dsim.scenarios.program.Duty;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The columns with the points of a class. */
+final class PointsReport {
+
+    private final ImmutableList<Duty> duties;
+    private final List<Mark> marks;
+    private final Map<Mark, Score> scores = new IdentityHashMap<>();
+
+    PointsReport(ImmutableList<Duty> duties, List<Mark> marks) {
+        this.duties = duties;
+        this.marks = marks;
+    }
+
+    private Score of(Mark mark) {
+        return scores.computeIfAbsent(mark, any -> Score.of(mark, duties));
+    }
+
+    /** The table for people. */
+    Table table(Function<Mark, Object> student) {
+        Table.Columns<Mark> table = Table.of("", "Points", marks)
+                .words("", "student", student)
+                .numbers("", "points", mark -> Duty.shown(of(mark).points(Status.PASS)))
+                .numbers("", "open", mark -> Duty.shown(of(mark).points(Status.VACUOUS)))
+                .numbers("", "of", mark -> Duty.shown(of(mark).possible()));
+        return withDuties(table).build();
+    }
+
+    /** Adds the columns for CSV and JSON, if there are duties. */
+    Table.Columns<Mark> addTo(Table.Columns<Mark> data) {
+        return duties.isEmpty()
+                ? data
+                : withDuties(data.numbers("points", "points", mark -> Duty.shown(of(mark).points(Status.PASS)))
+                                .numbers(
+                                        "openPoints",
+                                        "open points",
+                                        mark -> Duty.shown(of(mark).points(Status.VACUOUS)))
+                                .numbers("possiblePoints", "possible points", mark -> Duty.shown(of(mark).possible())))
+                        .words(
+                                "withVariation",
+                                "with a variation",
+                                mark -> mark.varied().map(Mark.Varied::toString).orElse(""));
+    }
+
+    private Table.Columns<Mark> withDuties(Table.Columns<Mark> table) {
+        Table.Columns<Mark> longer = table;
+        for (int i = 0; i < duties.size(); i++) {
+            int index = i;
+            String name = duties.get(i).name();
+            longer = longer.numbers(
+                    "duty " + name, name, mark -> cell(of(mark).duties().get(index)));
+        }
+        return longer;
+    }
+
+    private static Object cell(Duty duty) {
+        return switch (duty.status()) {
+            case PASS -> Duty.shown(duty.points());
+            case FAIL -> 0;
+            default -> Mark.Result.OPEN;
+        };
+    }
+}

@@ -1,0 +1,107 @@
+package dsim.scenarios.grade;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.Status;
+import dsim.scenarios.program.Duty;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The points of one student. As with the {@link Mark}, a duty passes if it does with every seed, fails if it does by the student's
+ * fault with any, and is open otherwise.
+ */
+record Score(ImmutableList<Duty> duties) {
+
+    private static final ImmutableList<Status> WORST_FIRST = ImmutableList.of(Status.FAIL, Status.VACUOUS, Status.PASS);
+
+    /** The duties that any of these students were given, in their order. A checker names none for a program that it cannot judge. */
+    static ImmutableList<Duty> dutiesOf(Stream<Mark> marks) {
+        Map<String, Duty> byName = new LinkedHashMap<>();
+        marks.flatMap(mark -> Stream.concat(
+                        mark.runs().stream().flatMap(run -> run.duties().stream()),
+                        mark.submission().checksWithPoints().values().stream()))
+                .forEach(duty -> byName.putIfAbsent(duty.name(), duty));
+        return ImmutableList.copyOf(byName.values());
+    }
+
+    static Score of(Mark mark, List<Duty> ofClass) {
+        return new Score(ofClass.stream().map(duty -> judged(duty, mark)).collect(ImmutableList.toImmutableList()));
+    }
+
+    private static Duty judged(Duty duty, Mark mark) {
+        Mark.Finding finding = mark.finding();
+        return switch (finding.kind()) {
+            case NO_PROGRAM, BROKEN -> duty.judged(Status.FAIL, finding.kind().toString());
+            case OTHER_FILES, NOT_STARTED ->
+                duty.judged(Status.VACUOUS, finding.kind().toString());
+            default -> inAllRuns(duty, mark);
+        };
+    }
+
+    private static Duty inAllRuns(Duty duty, Mark mark) {
+        List<Duty> results =
+                mark.runs().stream().map(run -> inRun(duty, run, mark)).toList();
+        Duty own = results.isEmpty() ? duty : results.get(0);
+        return first(results, Status.FAIL)
+                .or(() -> first(results, Status.VACUOUS))
+                .or(() -> mark.obstacle().map(cause -> own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))))
+                .or(() -> mark.calm().map(calm -> own.judged(Status.VACUOUS, calm.observed())))
+                .orElse(own);
+    }
+
+    private static Optional<Duty> first(List<Duty> results, Status status) {
+        return results.stream().filter(each -> each.status() == status).findFirst();
+    }
+
+    private static Duty inRun(Duty duty, GradedRun run, Mark mark) {
+        Duty result = run.duties().stream()
+                .filter(each -> each.name().equals(duty.name()))
+                .min(Comparator.comparingInt(each -> WORST_FIRST.indexOf(each.status())))
+                .orElse(duty.judged(Status.VACUOUS, run.doubtOfChecker().orElse("it was not judged")));
+        if (result.status() == Status.FAIL
+                && mark.failedIn(run).stream()
+                        .noneMatch(failure -> failure.check().equals(duty.name()))) {
+            result = result.judged(Status.VACUOUS, "the program may not be the cause: " + result.reason());
+        }
+        return result.status() == Status.PASS
+                ? result
+                : new Duty(
+                        result.check(),
+                        result.name(),
+                        result.points(),
+                        result.status(),
+                        "seed " + run.seed() + ": " + result.reason(),
+                        result.atNanos(),
+                        result.nodes());
+    }
+
+    /** The points of the duties with a result. */
+    BigDecimal points(Status status) {
+        return sum(duties.stream().filter(duty -> duty.status() == status));
+    }
+
+    BigDecimal possible() {
+        return sum(duties.stream());
+    }
+
+    private static BigDecimal sum(Stream<Duty> duties) {
+        return duties.map(Duty::points).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    /** Such as {@code 7 of 10 points, 2 open}. */
+    @Override
+    public String toString() {
+        BigDecimal open = points(Status.VACUOUS);
+        return text(points(Status.PASS)) + " of " + text(possible()) + " points"
+                + (open.signum() > 0 ? ", " + text(open) + " open" : "");
+    }
+
+    private static String text(BigDecimal points) {
+        return points.stripTrailingZeros().toPlainString();
+    }
+}
