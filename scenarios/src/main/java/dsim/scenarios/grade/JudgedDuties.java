@@ -51,7 +51,7 @@ final class JudgedDuties implements Duty.Listener {
 
     private static Duty judged(Duty duty, Verdict verdict) {
         if (verdict.holds()) {
-            return verdict.evaluated() == 0
+            return verdict.isVacuous()
                     ? duty.judged(Status.VACUOUS, RunReport.explanation(verdict))
                     : duty.judged(Status.PASS, "");
         }

@@ -17,6 +17,7 @@ import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Programs;
@@ -42,6 +43,7 @@ final class ProgramRun implements TraceSink {
     private final boolean hasChecker;
     private final List<Checker.Line> lines = new ArrayList<>();
     private final LocalTraffic traffic = new LocalTraffic();
+    private final List<Duty> duties = new ArrayList<>();
     private boolean hasRaised;
 
     /** How many lines and messages a checker gets. */
@@ -74,7 +76,9 @@ final class ProgramRun implements TraceSink {
             } finally {
                 simulation.programs().forEach(Program::close);
             }
-            return run.completed(result);
+            RunResult completed = run.completed(result);
+            Iterables.filter(listeners, Duty.Listener.class).forEach(listener -> listener.onDuties(run.duties));
+            return completed;
         }
     }
 
@@ -111,6 +115,9 @@ final class ProgramRun implements TraceSink {
                                 ImmutableMap.of())));
         ImmutableList.Builder<Section> sections =
                 ImmutableList.<Section>builder().addAll(result.sections());
+        if (!duties.isEmpty()) {
+            sections.add(Duty.table(duties), Answer.of().showing(Duty.table(duties)));
+        }
         if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
             Section line = new Paragraphs(
                     "notVaried",
@@ -149,17 +156,46 @@ final class ProgramRun implements TraceSink {
             if (checker.isPresent() && isAborted) {
                 verdicts.set(i, Claim.marked(verdicts.get(i), true, true));
             } else if (checker.isPresent()) {
+                String name = verdicts.get(i).name();
                 Checker.Result said = call(checker.get(), result);
-                Judged judged = new Judged(said.status() == Status.VACUOUS ? 0 : activity, "line or message");
-                String reason = said.status() == Status.PASS
-                        ? "it accepted the run; lines and messages: " + Numbers.grouped(activity)
-                        : said.reason();
-                Verdict verdict = Verdict.of(
-                        verdicts.get(i).name(), said.status() != Status.FAIL, judged, result.virtualNanos(), reason);
-                verdicts.set(i, Claim.marked(verdict, false, true));
+                verdicts.set(i, verdict(name, said, result));
+                for (Duty duty : said.duties()) {
+                    boolean isIdle = activity == 0 && duty.status() == Status.PASS;
+                    duties.add(
+                            (isIdle ? duty.judged(Status.VACUOUS, "the run has no line or message") : duty).in(name));
+                }
             }
         }
         return verdicts;
+    }
+
+    private Verdict verdict(String name, Checker.Result said, RunResult result) {
+        Judged judged = new Judged(said.status() == Status.VACUOUS ? 0 : activity, "line or message");
+        String reason = said.status() == Status.PASS
+                ? "it accepted the run; lines and messages: " + Numbers.grouped(activity)
+                : said.reason();
+        long endNanos = result.virtualNanos();
+        Verdict verdict = Verdict.of(
+                name,
+                said.status() != Status.FAIL,
+                judged,
+                Math.min(endNanos, said.atNanos().orElse(endNanos)),
+                reason);
+        return new Verdict(
+                name,
+                verdict.holds(),
+                verdict.evaluated(),
+                verdict.atNanos(),
+                verdict.node(),
+                verdict.explanation(),
+                verdict.cause(),
+                result.scenario().groups().stream()
+                        .flatMap(group -> group.addresses().stream())
+                        .filter(node -> said.nodes().contains(node.host()))
+                        .collect(ImmutableList.toImmutableList()),
+                true,
+                verdict.judged(),
+                verdict.worstCase());
     }
 
     private Checker.Result call(Checker<?> checker, RunResult result) {
