@@ -444,6 +444,8 @@
                 <exclude>dsim/node/**</exclude>
                 <exclude>dsim/scenarios/program/jvm/Cache*</exclude>
                 <exclude>dsim/scenarios/program/jvm/JvmProcess*</exclude>
+                <!-- Gives the programs of a test its class path. -->
+                <exclude>dsim/scenarios/program/HostClassPath*</exclude>
                 <!-- Ask which JDK and operating system there are. -->
                 <exclude>dsim/scenarios/program/jvm/Jdk*</exclude>
                 <exclude>dsim/scenarios/program/jvm/Compilation*</exclude>

@@ -1,16 +1,22 @@
 package dsim.junit;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.document.Command;
 import dsim.document.Numbers;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.reports.print.HtmlPrinter;
 import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.hunt.Suspect;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.HostClassPath;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +97,8 @@ final class SeedFailures {
 
     /** Repeats the run, writes its report and what {@code hunt} needs, and returns the lines that name them. */
     private String writeFiles(TestScenario failing, First failure) {
-        DrawnRun run = DrawnRun.of(failing.scenario().withSeed(failure.seed()));
+        Scenario ofSeed = failing.withSeed(failure.seed());
+        DrawnRun run = DrawnRun.of(ofSeed);
         String stem = name(".").replace('$', '.') + "-seed" + failure.seed();
         try {
             Files.createDirectories(REPORTS);
@@ -99,26 +106,44 @@ final class SeedFailures {
                     REPORTS.resolve(stem + ".html"),
                     HtmlPrinter.print(run.report().document()));
             boolean hasFailedCheck = run.result().outcome() == Status.FAIL;
-            return (hasFailedCheck ? "\nshrink: " + hunt(failing, failure.seed(), REPORTS.resolve(stem)) : "")
-                    + "\nreport: " + page;
+            return (hasFailedCheck ? commands(failing, ofSeed, run.result(), REPORTS.resolve(stem)) : "") + "\nreport: "
+                    + page;
         } catch (IOException e) {
             failure.thrown().addSuppressed(e);
             return "";
         }
     }
 
+    /** The lines with the commands that shrink a run and debug its program. */
+    private static String commands(TestScenario failing, Scenario run, RunResult result, Path directory)
+            throws IOException {
+        Path arguments = writeArguments(Files.createDirectories(directory));
+        Path file = Files.writeString(directory.resolve(run.name() + ".yaml"), failing.definition());
+        List<String> hunt = Lists.newArrayList(
+                "java", "@" + arguments, "hunt", file.toString(), "--seeds", run.seed() + ".." + run.seed());
+        if (run.hasPrograms() && !failing.varies()) {
+            hunt.add("--no-variations");
+        }
+        String lines = "\nshrink: " + new Command(ImmutableList.copyOf(hunt));
+        Optional<String> node = Suspect.of(result);
+        if (node.isEmpty()) {
+            return lines;
+        }
+        Path listed = Files.writeString(
+                directory.resolve(run.name() + "-" + run.seed() + ".yaml"),
+                Shrinker.found(failing.draft(), run, "a test").text());
+        return lines + "\ndebug:  "
+                + new Command(
+                        ImmutableList.of("java", "@" + arguments, "run", listed.toString(), "--debug", node.get()));
+    }
+
     /** The class path is too long for a line, so it goes into an argument file of {@code java}. */
-    private static Command hunt(TestScenario failing, Seed seed, Path directory) throws IOException {
-        Files.createDirectories(directory);
-        Path file = Files.writeString(directory.resolve(failing.scenario().name() + ".yaml"), failing.definition());
-        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    private static Path writeArguments(Path directory) throws IOException {
         Path arguments = directory.resolve("dsim.args");
-        Files.write(
+        return Files.write(
                 arguments,
-                Stream.of("-cp", classPath, "-Ddsim.argument-file=" + arguments, "dsim.scenarios.cli.Main")
+                Stream.of("-cp", HostClassPath.text(), "-Ddsim.argument-file=" + arguments, "dsim.scenarios.cli.Main")
                         .map(word -> '"' + word.replace("\\", "\\\\") + '"')
                         .toList());
-        return new Command(
-                ImmutableList.of("java", "@" + arguments, "hunt", file.toString(), "--seeds", seed + ".." + seed));
     }
 }

@@ -51,7 +51,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
                 .orElseGet(() -> seeds(test));
         Optional<TestScenario> scenario = test.scenario().isEmpty()
                 ? Optional.empty()
-                : Optional.of(TestScenario.read(context.getRequiredTestClass(), test.scenario()));
+                : Optional.of(TestScenario.read(context.getRequiredTestClass(), test.scenario(), test.vary()));
         return Stream.of(new Seeds(seeds, scenario));
     }
 

@@ -4,7 +4,10 @@ import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.hunt.Aim;
+import dsim.scenarios.hunt.Variations;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunReport;
@@ -12,6 +15,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
+import dsim.trace.TraceSink;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,16 +27,18 @@ import java.util.stream.Collectors;
 /**
  * The scenario of a {@link SimTest}.
  *
- * @param definition its text, which refers to no other file
+ * @param definition its text, which can be saved in any directory
+ * @param draft the same for editing
+ * @param varies whether its programs vary as in a hunt
  */
-record TestScenario(Scenario scenario, String definition) {
+record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, boolean varies) {
 
     /**
      * Reads a scenario.
      *
      * @throws IllegalArgumentException if it is missing or has errors; the message lists all of them
      */
-    static TestScenario read(Class<?> test, String file) {
+    static TestScenario read(Class<?> test, String file, boolean varies) {
         AlgorithmRegistry algorithms = AlgorithmRegistry.ofClassPath();
         ResourceLoader files = new ResourceLoader() {
             @Override
@@ -51,16 +57,31 @@ record TestScenario(Scenario scenario, String definition) {
             }
         };
         ParseResult reading = new ScenarioReader(algorithms).read(file, files, Overrides.none());
-        return new TestScenario(reading.orThrow(), reading.definition().orElseThrow());
+        boolean hasPrograms = reading.orThrow().hasPrograms();
+        ScenarioDraft draft = (varies
+                        ? Variations.drawn(reading)
+                        : reading.draft().orElseThrow())
+                .withPaths(path -> Path.of(path).toAbsolutePath().normalize().toString());
+        return new TestScenario(
+                hasPrograms ? draft.compile().orElseThrow() : reading.orThrow(),
+                hasPrograms ? draft.text() : reading.definition().orElseThrow(),
+                draft,
+                varies && hasPrograms);
     }
 
     /** Runs it, until the thread is interrupted at most. */
     RunResult run(Seed seed) {
-        return ScenarioRun.of(scenario.withSeed(seed), event -> {
+        TraceSink interruption = event -> {
             if (Thread.currentThread().isInterrupted()) {
                 throw new RunStoppedException("the test was interrupted");
             }
-        });
+        };
+        return ScenarioRun.of(withSeed(seed, interruption), interruption);
+    }
+
+    /** The scenario that a seed runs. The listeners may stop a run that is needed for that. */
+    Scenario withSeed(Seed seed, TraceSink... listeners) {
+        return varies ? Aim.of(scenario.withSeed(seed), listeners) : scenario.withSeed(seed);
     }
 
     private static byte[] bytes(Class<?> test, String name, AlgorithmRegistry algorithms) throws IOException {

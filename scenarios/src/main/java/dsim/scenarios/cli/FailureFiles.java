@@ -19,6 +19,7 @@ import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.hunt.FailureReport;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.hunt.Shrinker.Failing;
+import dsim.scenarios.hunt.Suspect;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
@@ -111,10 +112,14 @@ final class FailureFiles {
                     Shrinker.shrink(first, interruption, interruption::isWanted, this);
                 }
             });
+            Optional<Failing> best = finish();
+            ImmutableList.Builder<Command> next = ImmutableList.builder();
+            next.add(console.call().with("run", file.toString(), "--narrate"));
+            best.flatMap(failing -> Suspect.of(failing.result()))
+                    .ifPresent(node -> next.add(console.call().with("run", file.toString(), "--debug", node)));
             return new Written(
-                    finish().flatMap(this::complete)
-                            .orElseGet(() -> FailureReport.brief(draft, failure, file.toString())),
-                    ImmutableList.of(console.call().with("run", file.toString(), "--narrate")));
+                    best.flatMap(this::complete).orElseGet(() -> FailureReport.brief(draft, failure, file.toString())),
+                    next.build());
         }
 
         private Optional<ImmutableList<Section>> complete(Failing failing) {

@@ -13,6 +13,7 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ArgumentHints;
+import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.JournalReport;
@@ -84,6 +85,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private ProgramConsent consent = new ProgramConsent();
 
+    @Mixin
+    private DebugOption debug = new DebugOption();
+
     ReplayCommand(Console console) {
         this.console = console;
     }
@@ -94,6 +98,7 @@ final class ReplayCommand implements Callable<Integer> {
         if (column.isPresent() && seedsFrom.isEmpty()) {
             throw new UsageException("--column requires --seeds-from");
         } else if (against.isPresent()) {
+            debug.refuse("replay one record, without --against");
             Optional<StudentList> students = seedsFrom.map(list -> StudentList.read(console, list, column));
             students.ifPresent(list -> console.report("read " + seedsFrom.orElseThrow() + ": " + list.summary()));
             return print(new Submissions(console, against.get(), consent).report(all, students));
@@ -134,6 +139,9 @@ final class ReplayCommand implements Callable<Integer> {
     private int replay(Path given, Path record) throws IOException {
         Path file = RecordedRun.file(console, record);
         try {
+            if (JournalReport.isJournal(file) || RecordingReplay.isRecording(file)) {
+                debug.refuse("'" + given + "' is not the record of a simulated run");
+            }
             if (JournalReport.isJournal(file)) {
                 return print(JournalReport.of(file, CodeFingerprint.of(console.algorithms())));
             }
@@ -156,6 +164,7 @@ final class ReplayCommand implements Callable<Integer> {
         try (Interruption interruption = new Interruption(console);
                 Progress progress = new Progress(console)) {
             sinks.add(interruption, progress);
+            debug.open(console, run.scenario(), interruption).ifPresent(sinks::add);
             Verification verification = Verification.of(run, sinks.build().toArray(TraceSink[]::new));
             if (interruption.isWanted()) {
                 console.report("interrupted: the replay is incomplete");

@@ -14,6 +14,7 @@ import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
@@ -24,6 +25,7 @@ import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.EventText;
@@ -101,6 +103,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private LiveReport live = new LiveReport();
 
+    @Mixin
+    private DebugOption debug = new DebugOption();
+
     RunCommand(Console console) {
         this.console = console;
     }
@@ -164,6 +169,7 @@ final class RunCommand implements Callable<Integer> {
                 files.hasPage() ? Optional.of(SpaceTimeRecorder.simulated().narrating(scenario)) : Optional.empty();
         recorder.ifPresent(listeners::add);
         listeners.add(interruption);
+        debug.open(console, scenario, interruption).ifPresent(listeners::add);
         long begun = console.clock().read();
         RunResult result;
         try (Progress progress = new Progress(console)) {
@@ -176,7 +182,7 @@ final class RunCommand implements Callable<Integer> {
                 ? Kept.nowhere("the run was interrupted")
                 : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
-        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, scenario);
+        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result);
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {
@@ -214,13 +220,14 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
-    private void print(RunReport report, Kept kept, Scenario scenario) {
-        Document document = report.fact(Facts.fact("record", kept.says()))
+    private void print(RunReport report, Kept kept, RunResult result) {
+        report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
-                                .map(directory -> ProgramConsent.replay(directory, scenario))
-                                .orElseGet(this::again)))
-                .document();
+                                .map(directory -> ProgramConsent.replay(directory, result.scenario()))
+                                .orElseGet(this::again)));
+        Suspect.of(result).ifPresent(node -> report.next(console.call().with(again("--debug", node))));
+        Document document = report.document();
         if (files.isJson()) {
             files.print(console, document);
             if (kept.failure().isPresent()) {
@@ -233,12 +240,12 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** The arguments that reproduce the run. */
-    private ImmutableList<String> again() {
+    private ImmutableList<String> again(String... more) {
         ImmutableList.Builder<String> again = ImmutableList.builder();
         again.add("run", nameOrFile);
         OptionValues.seed(console, set, seed).ifPresent(given -> again.add("--seed", given));
         set.forEach(given -> again.add("--set", given));
         until.ifPresent(given -> again.add("--until", given));
-        return again.build();
+        return again.add(more).build();
     }
 }

@@ -3,8 +3,20 @@ package dsim.scenarios.cluster;
 import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.process.Directories;
+import dsim.scenarios.program.process.RunState;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunExecutor;
+import dsim.sim.socket.ProgramException;
+import java.io.IOException;
 import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -19,16 +31,28 @@ public final class ClusterExecutor implements RunExecutor {
     /** What is lost with a machine, and what the cluster spends on a batch, are both small compared to this. */
     private static final int RUNS_MAX = 1000;
 
+    /** A run of programs takes up to many seconds. */
+    private static final int PROGRAM_RUNS_MAX = 4;
+
     private final Cluster cluster;
+    private final Path directory;
     private final BooleanSupplier isOver;
     private final AtomicLong finished = new AtomicLong();
+
+    /** The archives that were sent, by the definitions of their scenarios. */
+    private final Map<String, ProgramArchive> archives = new HashMap<>();
+
+    /** Has their files, once there are any. */
+    private volatile Optional<Path> folder = Optional.empty();
 
     /**
      * Creates an executor.
      *
+     * @param directory the one from which the paths of scenarios start
      * @param isOver whether the cluster was closed before the runs had finished
      */
-    public ClusterExecutor(Cluster cluster, BooleanSupplier isOver) {
+    public ClusterExecutor(Cluster cluster, Path directory, BooleanSupplier isOver) {
+        this.directory = directory;
         this.cluster = cluster;
         this.isOver = isOver;
     }
@@ -46,14 +70,16 @@ public final class ClusterExecutor implements RunExecutor {
     /** Batches grow with the runs done, so that the first machine leaves work for those that join later. */
     @Override
     public int batchMax() {
-        return (int) Math.min(RUNS_MAX, 1 + finished.get() / jobs());
+        return (int) Math.min(folder.isPresent() ? PROGRAM_RUNS_MAX : RUNS_MAX, 1 + finished.get() / jobs());
     }
 
     @Override
     public <R extends Serializable> ImmutableList<R> run(
             Scenario scenario, String definition, ImmutableList<Seed> seeds, Trial<R> trial) {
-        RunBatch<R> batch = RunBatch.of(scenario, definition, seeds, trial);
         try {
+            Optional<ProgramArchive> programs =
+                    scenario.hasPrograms() ? Optional.of(sent(scenario, definition)) : Optional.empty();
+            RunBatch<R> batch = RunBatch.of(scenario, definition, programs, seeds, trial);
             ImmutableList<R> extracts = batch.extracts(cluster.execute(batch));
             finished.addAndGet(extracts.size());
             return extracts;
@@ -65,8 +91,43 @@ public final class ClusterExecutor implements RunExecutor {
         }
     }
 
+    /** Sends the files of a scenario's programs, unless the cluster has them. */
+    private synchronized ProgramArchive sent(Scenario scenario, String definition) {
+        ProgramArchive archive = archives.get(definition);
+        if (archive == null) {
+            try {
+                if (folder.isEmpty()) {
+                    folder = Optional.of(Files.createTempDirectory("dsim-cluster-"));
+                }
+                archive = ProgramArchive.pack(scenario, directory, folder.get());
+            } catch (IOException e) {
+                throw new ProgramException("the files of the programs cannot be sent: " + e.getMessage(), e);
+            }
+            if (archives.values().stream().map(ProgramArchive::name).noneMatch(archive.name()::equals)) {
+                requireHashedFiles(scenario);
+                cluster.send(folder.get().resolve(archive.name()));
+            }
+            archives.put(definition, archive);
+        }
+        return archive;
+    }
+
+    /** On a worker, a program would just miss a file that was not sent, and give another result. So one run is made here. */
+    private void requireHashedFiles(Scenario scenario) {
+        RunResult result = ScenarioRun.evaluate(scenario, event -> {
+            if (isOver.getAsBoolean()) {
+                throw new RunStoppedException("interrupted");
+            }
+        });
+        if (result.metrics().containsKey(RunState.UNHASHED)) {
+            throw new ProgramException("--on sends only the files that a record hashes, and the programs read others,"
+                    + " which 'run' names in a warning. Name them in the command line of their group");
+        }
+    }
+
     @Override
     public void close() {
         cluster.close();
+        folder.ifPresent(Directories::remove);
     }
 }

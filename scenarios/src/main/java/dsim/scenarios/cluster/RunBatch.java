@@ -3,11 +3,14 @@ package dsim.scenarios.cluster;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.study.LocalExecutor;
 import dsim.scenarios.study.RunExecutor.Trial;
+import dsim.sim.socket.ProgramException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,8 +18,10 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Runs of a scenario as a task for another machine.
@@ -24,41 +29,69 @@ import java.util.Optional;
  * @param name the name of the scenario
  * @param definition the resolved scenario as YAML
  * @param end the virtual time at which the runs stop, which may differ from that of the definition; empty if there is none
+ * @param programs empty if there are none
  */
 record RunBatch<R extends Serializable>(
-        String name, String definition, ImmutableList<Duration> end, ImmutableList<Seed> seeds, Trial<R> trial)
+        String name,
+        String definition,
+        ImmutableList<Duration> end,
+        ImmutableList<ProgramArchive> programs,
+        ImmutableList<Seed> seeds,
+        Trial<R> trial)
         implements Cluster.Task {
 
     /**
      * The result of the task.
      *
-     * @param error the stack trace of an exception in the program itself; otherwise empty
+     * @param refusal why the programs of the scenario cannot run; otherwise empty
+     * @param error the stack trace of an exception in dsim itself; otherwise empty
      */
-    private record Result<R extends Serializable>(ImmutableList<R> extracts, String error) implements Serializable {}
+    private record Result<R extends Serializable>(ImmutableList<R> extracts, String refusal, String error)
+            implements Serializable {}
 
     static <R extends Serializable> RunBatch<R> of(
-            Scenario scenario, String definition, ImmutableList<Seed> seeds, Trial<R> trial) {
+            Scenario scenario,
+            String definition,
+            Optional<ProgramArchive> programs,
+            ImmutableList<Seed> seeds,
+            Trial<R> trial) {
         return new RunBatch<>(
                 scenario.name(),
                 definition,
                 scenario.stop().at().stream().collect(ImmutableList.toImmutableList()),
+                programs.stream().collect(ImmutableList.toImmutableList()),
                 seeds,
                 trial);
     }
 
     @Override
-    public byte[] call() {
+    public byte[] call(Function<String, Path> files) {
         try {
-            return bytes(new Result<>(run(), ""));
-        } catch (RuntimeException | Error e) {
-            return bytes(new Result<R>(ImmutableList.of(), Throwables.getStackTraceAsString(e)));
+            return bytes(new Result<>(run(read(files)), "", ""));
+        } catch (ProgramException e) {
+            return bytes(new Result<R>(ImmutableList.of(), String.valueOf(e.getMessage()), ""));
+        } catch (IOException | RuntimeException | Error e) {
+            return bytes(new Result<R>(ImmutableList.of(), "", Throwables.getStackTraceAsString(e)));
         }
     }
 
-    private ImmutableList<R> run() {
-        Scenario defined = new ScenarioReader(AlgorithmRegistry.ofClassPath())
-                .read(name + ".yaml", definition)
-                .orThrow();
+    private Scenario read(Function<String, Path> files) throws IOException {
+        ScenarioReader reader = new ScenarioReader(AlgorithmRegistry.ofClassPath());
+        String file = name + ".yaml";
+        if (programs.isEmpty()) {
+            return reader.read(file, definition).orThrow();
+        }
+        ProgramArchive archive = programs.get(0);
+        ParseResult reading =
+                reader.read(file, archive.unpack(files.apply(archive.name()), file, definition), Overrides.none());
+        Scenario scenario = reading.scenario()
+                .orElseThrow(() -> new ProgramException("a worker cannot use the scenario: "
+                        + reading.problems().get(0).sentence()));
+        archive.requireSameIn(scenario);
+        return scenario;
+    }
+
+    private ImmutableList<R> run(Scenario defined) {
         Scenario scenario = end.stream()
                 .filter(at -> !defined.stop().at().equals(Optional.of(at)))
                 .findFirst()
@@ -80,7 +113,8 @@ record RunBatch<R extends Serializable>(
     /**
      * Reads the result of {@link #call}.
      *
-     * @throws IllegalStateException if the program itself has failed there
+     * @throws ProgramException if the programs of the scenario cannot run there
+     * @throws IllegalStateException if dsim itself has failed there
      */
     @SuppressWarnings("unchecked") // written by call
     ImmutableList<R> extracts(byte[] bytes) {
@@ -90,7 +124,9 @@ record RunBatch<R extends Serializable>(
         } catch (IOException | ClassNotFoundException e) {
             throw new IllegalStateException("unreadable result of the cluster", e);
         }
-        if (!result.error().isEmpty()) {
+        if (!result.refusal().isEmpty()) {
+            throw new ProgramException("on the cluster: " + result.refusal());
+        } else if (!result.error().isEmpty()) {
             throw new IllegalStateException(
                     "on the cluster: " + result.error().lines().findFirst().orElseThrow(),
                     new IllegalStateException(result.error()));

@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,20 @@ public final class SparkCluster implements Cluster {
 
         @Override
         public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
-            return method.getName().equals("call") ? ((Task) arguments[0]).call() : method.invoke(this, arguments);
+            return method.getName().equals("call")
+                    ? ((Task) arguments[0])
+                            .call(name -> fetched(method.getDeclaringClass().getClassLoader(), name))
+                    : method.invoke(this, arguments);
+        }
+
+        private static Path fetched(ClassLoader spark, String name) {
+            try {
+                return Path.of((String) spark.loadClass("org.apache.spark.SparkFiles")
+                        .getMethod("get", String.class)
+                        .invoke(null, name));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Spark does not find " + name, e);
+            }
         }
     }
 
@@ -98,6 +112,15 @@ public final class SparkCluster implements Cluster {
             return hasExecutor || (Boolean) call(context, "isLocal")
                     ? (Integer) call(context, "defaultParallelism")
                     : 0;
+        } catch (ReflectiveOperationException e) {
+            throw stopped(e);
+        }
+    }
+
+    @Override
+    public void send(Path file) {
+        try {
+            call(context, "addFile", file.toUri().toString());
         } catch (ReflectiveOperationException e) {
             throw stopped(e);
         }

@@ -71,12 +71,6 @@ class PythonCommandsIT {
         lab.dsim("sweep lab/s.yaml --seeds 1").assertSays(1, "no-exception");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"sweep", "hunt"})
-    void refuseACluster(String command) {
-        lab.dsim(command + " lab/s.yaml --on local[1]").assertSays(2, "remove --on");
-    }
-
     @Test
     void checkWithoutRunning() throws IOException {
         lab.write("lab/a.py", "os.fork()");

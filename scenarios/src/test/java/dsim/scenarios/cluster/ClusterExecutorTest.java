@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dsim.scenarios.study.WorkerPool;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,8 +33,11 @@ class ClusterExecutorTest {
             if (!Uninterruptibles.awaitUninterruptibly(idle, Duration.ofMinutes(2))) {
                 throw new AssertionError(idle.getCount() + " processors stay idle");
             }
-            return task.call();
+            return task.call(Path::of);
         }
+
+        @Override
+        public void send(Path file) {}
 
         @Override
         public void close() {}
@@ -42,9 +46,9 @@ class ClusterExecutorTest {
     @Test
     void keepsAWorkerBusyThatJoinsWhileTasksAreRunning() {
         Cluster cluster = new Growing();
-        ClusterExecutor executor = new ClusterExecutor(cluster, () -> false);
-        Iterator<Cluster.Task> tasks =
-                Collections.<Cluster.Task>nCopies(PROCESSORS, () -> new byte[1]).iterator();
+        ClusterExecutor executor = new ClusterExecutor(cluster, Path.of(""), () -> false);
+        Iterator<Cluster.Task> tasks = Collections.<Cluster.Task>nCopies(PROCESSORS, files -> new byte[1])
+                .iterator();
         List<byte[]> results = new ArrayList<>();
 
         WorkerPool.<Cluster.Task, byte[]>work(

@@ -47,12 +47,10 @@ public final class ExecutorOptions {
     public RunExecutor open(Console console, Scenario scenario, Interruption interruption) {
         if (cluster.isEmpty()) {
             return new LocalExecutor(jobs.count(scenario.hasPrograms()), interruption);
-        } else if (scenario.hasPrograms()) {
-            throw new UsageException("programs run only on this machine: remove --on");
         }
         Cluster connected = new SparkConnection(console, cluster.get()).open();
         interruption.stops(connected::close);
-        ClusterExecutor executor = new ClusterExecutor(connected, interruption::isWanted);
+        ClusterExecutor executor = new ClusterExecutor(connected, console.directory(), interruption::isWanted);
         CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(() -> {
                     if (executor.isWaiting()) {

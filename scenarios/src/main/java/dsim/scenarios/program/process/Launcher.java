@@ -3,11 +3,13 @@ package dsim.scenarios.program.process;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.MoreCollectors;
 import dsim.random.Seed;
+import dsim.scenarios.program.Debugger;
 import dsim.scenarios.program.Language;
 import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /** Finds the files of programs in one language, and starts their processes. Thread safe. */
@@ -20,7 +22,12 @@ public interface Launcher {
      * @param hashNumber from 0; starts with different numbers should hash strings differently
      * @param setup what the process has to know before it runs, such as its host and its disk
      */
-    record Start(ProgramNode node, String commandLine, int hashNumber, ImmutableMap<String, Object> setup) {}
+    record Start(
+            ProgramNode node,
+            String commandLine,
+            int hashNumber,
+            ImmutableMap<String, Object> setup,
+            Optional<Debugger> debugger) {}
 
     /** The processes of one run. */
     interface Session extends AutoCloseable {

@@ -2,6 +2,7 @@ package dsim.scenarios.program.process;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.program.Debugger;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.PythonCommand;
@@ -26,6 +27,7 @@ final class NodeProgram implements Program {
     /** How long a program may compute in real time before all its threads wait. */
     private static final Duration STEP_LIMIT = Duration.ofSeconds(20);
 
+    private final Optional<Debugger> debugger;
     private final RunState run;
     private final ProgramNode node;
     private final Machine machine;
@@ -41,7 +43,10 @@ final class NodeProgram implements Program {
         this.run = run;
         this.node = node;
         this.machine = machine;
-        this.process = new NodeConnection(run.start(node, expand(node.config().command()), setup()), STEP_LIMIT);
+        this.debugger = run.debuggerOf(node);
+        this.process = new NodeConnection(
+                run.start(node, expand(node.config().command()), setup()),
+                debugger.isPresent() ? Debugger.STEP_LIMIT : STEP_LIMIT);
         this.sockets = new SocketCalls(run, node, machine, process);
         this.output = new ProgramOutput(run, node, machine, this::expand);
         node.config().input().forEach(this::type);
@@ -59,6 +64,7 @@ final class NodeProgram implements Program {
                 .put("preemptive", node.config().switches().arePreemptive())
                 .put("switches", node.config().switches().lines())
                 .put("edition", node.config().edition().number())
+                .put("debugged", debugger.isPresent())
                 .put("host", machine.host().name())
                 .put("buffers", machine.host().hasBuffers())
                 .put("ip", machine.host().ip())
@@ -156,6 +162,10 @@ final class NodeProgram implements Program {
             }
             case "warning" -> run.warn(node, text(words, 0));
             case "read" -> run.onRead(Path.of(text(words, 0)));
+            case "debug-print" -> debugger.ifPresent(terminal -> terminal.print(text(words, 0)));
+            case "debug-read" ->
+                process.send(
+                        NodeConnection.encode(debugger.map(Debugger::readLine).orElse("")));
             case "lost" -> sockets.reportLoss(words);
             case "port" -> sockets.reportPort(words);
             case "room" -> sockets.reportRoom(words);

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
@@ -22,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +73,16 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
             throw unreadable(e);
         }
         return files;
+    }
+
+    /** The files that have a hash, and the directories in which programs and checkers run. */
+    public static SortedSet<Path> pathsOf(Scenario scenario) throws IOException {
+        SortedSet<Path> paths = new TreeSet<>(filesOf(scenario).values());
+        for (ProgramNode node : Iterables.concat(groupsAndCheckers(scenario))) {
+            paths.add(Path.of(node.config().folder()).toRealPath());
+            paths.add(node.launcher().cwd(node));
+        }
+        return paths;
     }
 
     private static List<List<ProgramNode>> groupsAndCheckers(Scenario scenario) {

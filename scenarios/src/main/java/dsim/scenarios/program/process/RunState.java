@@ -2,6 +2,7 @@ package dsim.scenarios.program.process;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -11,6 +12,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Debugger;
 import dsim.scenarios.program.IdleRules;
 import dsim.scenarios.program.Language;
 import dsim.scenarios.program.ProgramSettings;
@@ -58,6 +60,7 @@ public final class RunState implements AutoCloseable {
     private final Map<String, Duration> firstStarts = new HashMap<>();
     private final Set<Path> read = new LinkedHashSet<>();
     private final List<String> lockWaits = new ArrayList<>();
+    private Optional<Debugger> debugger = Optional.empty();
     private int startsWithOwnHash;
 
     /**
@@ -93,6 +96,8 @@ public final class RunState implements AutoCloseable {
     /** Starts the program of a node, at each start of the node. */
     public Function<Machine, Program> factory(ProgramNode node, List<StepListener> listeners) {
         idleRules.add(node.group(), node.config());
+        debugger =
+                FluentIterable.from(listeners).filter(Debugger.class).stream().findFirst();
         return machine -> {
             try {
                 return new NodeProgram(this, node, machine, listeners);
@@ -102,13 +107,17 @@ public final class RunState implements AutoCloseable {
         };
     }
 
+    Optional<Debugger> debuggerOf(ProgramNode node) {
+        return debugger.filter(each -> each.node().equals(node.name()));
+    }
+
     private Path directory() {
         return sessions.values().iterator().next().directory();
     }
 
     NodeProcess start(ProgramNode node, String commandLine, ImmutableMap<String, Object> setup) throws IOException {
         return requireNonNull(sessions.get(node.config().language()))
-                .start(new Launcher.Start(node, commandLine, nextHashNumber(node), setup));
+                .start(new Launcher.Start(node, commandLine, nextHashNumber(node), setup, debuggerOf(node)));
     }
 
     /** Which way of hashing strings the next process of a node gets. */

@@ -8,6 +8,7 @@ does leaves those numbers as they are.
 from __future__ import annotations
 
 import builtins
+import contextlib
 import functools
 import gc
 import itertools
@@ -15,6 +16,7 @@ import re
 import sys
 import weakref
 from builtins import id as address_of
+from collections.abc import Iterator
 from types import BuiltinMethodType, CoroutineType, FunctionType, GeneratorType, MethodType
 from typing import Any
 
@@ -44,6 +46,8 @@ _SENDS_IDS = re.compile("/rpyc/|/multiprocessing/managers")
 _HASH_SLOT, _HASH_SLOT_ID = 15, 59
 """The index of `tp_hash` among the words of a type object, and the constant `Py_tp_hash`."""
 
+_PROVISIONAL = 1 << 40
+
 _address_repr = object.__repr__
 
 
@@ -61,6 +65,10 @@ class Numbering:
                 reference = thing  # kept alive, so that its address is not used again
             self._numbers[address] = next(self.serials), reference
         return self._numbers[address][0]
+
+    def forget_from(self, number: int) -> None:
+        while self._numbers and next(reversed(self._numbers.values()))[0] >= number:
+            self._numbers.popitem()
 
 
 _visible = Numbering(1)
@@ -162,6 +170,19 @@ def _number_native_objects() -> None:
             replace_in_c_class(cls, __hash__=_hash_native)
         for cls in (*_NATIVE_TYPES, *_subclasses(type), object):
             words(cls)[_HASH_SLOT] = slot
+
+
+@contextlib.contextmanager
+def provisional() -> Iterator[None]:
+    """The numbers that objects get meanwhile are forgotten afterwards."""
+    kept = _visible.serials, _others.serials
+    _visible.serials = _others.serials = itertools.count(_PROVISIONAL)
+    try:
+        yield
+    finally:
+        _visible.serials, _others.serials = kept
+        _visible.forget_from(_PROVISIONAL)
+        _others.forget_from(_PROVISIONAL)
 
 
 def start(seed: int) -> None:

@@ -19,6 +19,7 @@ from . import (
     confinement,
     console,
     databases,
+    debugging,
     descriptors,
     disk,
     endpoints,
@@ -80,6 +81,8 @@ def _report_threads() -> NoReturn:
 
 
 def _prepare(setup: dict[str, Any]) -> None:
+    if setup["debugged"]:
+        debugging.attach()
     with contextlib.suppress(ValueError):  # the user has a lower limit
         resource.setrlimit(resource.RLIMIT_FSIZE, (FILE_BYTES_MAX, FILE_BYTES_MAX))
     os.chdir(setup["cwd"])
@@ -108,6 +111,7 @@ def _prepare(setup: dict[str, Any]) -> None:
         slack.is_on = True
     if setup["edition"] >= 4:
         stuck.start()
+        debugging.start()
 
 
 def _run_main(setup: dict[str, Any]) -> int:
@@ -131,6 +135,7 @@ def run(descriptor: int) -> NoReturn:
     _prepare(setup)
     _await_step()
     replace(logging, _startTime=time.time_ns() if sys.version_info >= (3, 13) else time.time())
+    debugging.begin()
     status = _run_main(setup)
     with contextlib.suppress(SystemExit, KeyboardInterrupt):  # of a signal handler
         threads.join_all()

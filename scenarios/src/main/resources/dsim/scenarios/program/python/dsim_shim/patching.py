@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import gc
 import sys
 import types
 from abc import ABCMeta
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from importlib.machinery import BuiltinImporter, ExtensionFileLoader, SourceFileLoader
 from typing import Any
 
@@ -82,6 +83,15 @@ def after_import(name: str, hook: Callable[[Any], None]) -> None:
         hook(sys.modules[name])
     else:
         _hooks.setdefault(name, []).append(hook)
+
+
+@contextlib.contextmanager
+def postponed_hooks() -> Iterator[None]:
+    """Keeps the hooks for a later import of the same modules."""
+    kept = dict(_hooks)
+    _hooks.clear()
+    yield
+    _hooks.update(kept)
 
 
 def forget(name: str) -> None:

@@ -34,6 +34,10 @@ def is_program(path: str) -> bool:
     return not (path.startswith((_SHIM, _LIBRARY, "<")) or "/site-packages/" in path or "/dist-packages/" in path)
 
 
+def is_shim(path: str) -> bool:
+    return path.startswith(_SHIM)
+
+
 def portable(text: str) -> str:
     """The text as a word of the channel, without what differs between processes and machines."""
     text = disk.hide_views(text).replace(_SHIM, "dsim_shim/").replace(_LIBRARY, "")
@@ -46,10 +50,16 @@ def _position(path: str, line: int | None) -> str:
     return f"{os.path.relpath(path, folder)}:{line}"
 
 
-def place(frame: FrameType | None) -> str:
-    """The innermost line of the program on a stack; empty if there is none."""
+def own_frame(frame: FrameType | None) -> FrameType | None:
+    """The innermost frame of the program on a stack."""
     while frame and not is_program(frame.f_code.co_filename):
         frame = frame.f_back
+    return frame
+
+
+def place(frame: FrameType | None) -> str:
+    """The innermost line of the program on a stack; empty if there is none."""
+    frame = own_frame(frame)
     return _position(frame.f_code.co_filename, frame.f_lineno) if frame else ""
 
 
