@@ -124,12 +124,35 @@ class SparkIT {
         assertEquals(text(sweep("here")), text(sweep("there", "--on", "local[2]")));
     }
 
+    @Test
+    void huntsInTheJavaLabAsOnThisMachine() throws IOException, InterruptedException {
+        String master = daemon(MASTER, "master.Master").group(1);
+        daemon(REGISTERED, "worker.Worker", "--cores", "1", "--memory", "1g", "--work-dir", "one", master);
+        daemon(REGISTERED, "worker.Worker", "--cores", "1", "--memory", "1g", "--work-dir", "two", master);
+        assertEquals(0, dsim(".", List.of("new", "java", "lab")).waitFor());
+        List<String> hunt = new ArrayList<>(List.of("hunt", "lab/chaos.yaml", "--seeds", "1..2", "--no-shrink"));
+        Process here = dsim(".", hunt);
+        String expected = text(here);
+
+        hunt.addAll(List.of("--on", master));
+        Process there = dsim(".", hunt);
+
+        assertEquals(expected, text(there));
+        assertEquals(here.waitFor(), there.waitFor());
+        assertTrue(expected.contains("2 seeds (1..2)"), expected);
+    }
+
     private Process sweep(String folder, String... options) throws IOException {
         Files.writeString(Files.createDirectory(directory.resolve(folder)).resolve("dice.yaml"), SCENARIO);
-        List<String> command = new ArrayList<>(List.of("-Dspark.executor.memory=512m", "-jar", PROGRAM.toString()));
-        command.addAll(List.of("--algorithms", "../dice.jar", "sweep", "dice.yaml", "--seeds", "1..400"));
-        command.addAll(List.of("--csv", "runs.csv"));
+        List<String> command = new ArrayList<>(List.of("--algorithms", "../dice.jar", "sweep", "dice.yaml"));
+        command.addAll(List.of("--seeds", "1..400", "--csv", "runs.csv"));
         command.addAll(List.of(options));
+        return dsim(folder, command);
+    }
+
+    private Process dsim(String folder, List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("-Dspark.executor.memory=512m", "-jar", PROGRAM.toString()));
+        command.addAll(arguments);
         ProcessBuilder builder =
                 java(command).directory(directory.resolve(folder).toFile());
         builder.environment().put("SPARK_CONF_DIR", directory.toString());

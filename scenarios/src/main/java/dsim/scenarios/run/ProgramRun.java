@@ -44,6 +44,7 @@ final class ProgramRun implements TraceSink {
     private final List<Checker.Line> lines = new ArrayList<>();
     private final LocalTraffic traffic = new LocalTraffic();
     private final List<Duty> duties = new ArrayList<>();
+    private final LastLines lastLines = new LastLines();
     private boolean hasRaised;
 
     /** How many lines and messages a checker gets. */
@@ -68,8 +69,11 @@ final class ProgramRun implements TraceSink {
             ProgramRun run = new ProgramRun(scenario, programs);
             programs.starters(ImmutableList.copyOf(Iterables.filter(listeners, StepListener.class)))
                     .forEach(plan::program);
-            Simulation simulation =
-                    plan.sink(run).sink(run.traffic).sink(programs.traffic()).build();
+            Simulation simulation = plan.sink(run)
+                    .sink(run.traffic)
+                    .sink(run.lastLines)
+                    .sink(programs.traffic())
+                    .build();
             RunResult result;
             try {
                 result = simulate.apply(simulation);
@@ -117,6 +121,9 @@ final class ProgramRun implements TraceSink {
                 ImmutableList.<Section>builder().addAll(result.sections());
         if (!duties.isEmpty()) {
             sections.add(Duty.table(duties), Answer.of().showing(Duty.table(duties)));
+        }
+        if (result.scenario().claims().size() == 1) { // only the check that every scenario with programs has
+            sections.addAll(lastLines.sections());
         }
         if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
             Section line = new Paragraphs(

@@ -2,6 +2,7 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.ClientRequest;
@@ -22,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The answer of a run: what happened, what the algorithms say about it, and why it failed. */
 final class RunAnswer {
@@ -31,7 +31,11 @@ final class RunAnswer {
     private static final int FAILURES_MAX = 3;
     private static final int CHECKS_MAX = 3;
     private static final int TYPES_MAX = 3;
+    private static final int METHODS_MAX = 6;
     private static final int METRICS_MAX = 4;
+
+    /** The types of RMI's pings, answers and garbage collection, which outnumber the calls of a program. */
+    private static final ImmutableSet<String> OF_RMI = ImmutableSet.of("Rmi", "Return", "dirty", "clean");
 
     private final RunResult result;
     private final RunStory story;
@@ -187,13 +191,15 @@ final class RunAnswer {
         }
         Measured types = result.metrics().get("messages.by-type");
         Map<String, Double> counts = types == null ? ImmutableMap.of() : types.parts();
-        String most = counts.entrySet().stream()
+        boolean hasMethods = counts.containsKey("Rmi") && !OF_RMI.containsAll(counts.keySet());
+        List<String> most = counts.entrySet().stream()
+                .filter(type -> !hasMethods || !OF_RMI.contains(type.getKey()))
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .limit(TYPES_MAX)
+                .limit(hasMethods ? METHODS_MAX : TYPES_MAX)
                 .map(type -> Numbers.grouped(type.getValue(), 0) + "\u00a0" + type.getKey())
-                .collect(Collectors.joining(", "));
+                .toList();
         return (isLive ? received + Numbers.grouped(sent) : "The nodes send " + Numbers.counted(sent, "message")) + " ("
-                + most + (counts.size() > TYPES_MAX ? " and others" : "") + ")"
+                + String.join(", ", most) + (counts.size() > most.size() ? " and others" : "") + ")"
                 + (dropped == 0
                         ? "."
                         : "; " + Numbers.grouped(dropped) + (dropped == 1 ? " is" : " are") + " dropped.");
