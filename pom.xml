@@ -432,6 +432,8 @@
                 <exclude>dsim/reports/stats/Bootstrap*</exclude>
                 <!-- The same for whole runs, each in one thread; who takes the results in puts them in the order of the plan. -->
                 <exclude>dsim/scenarios/study/WorkerPool*</exclude>
+                <!-- Sets the class loader of the thread that calls Spark. -->
+                <exclude>dsim/scenarios/cluster/SparkCluster.class</exclude>
                 <!-- Loads classes while a live command waits for its first connection. -->
                 <exclude>dsim/scenarios/live/WarmUp*</exclude>
                 <!-- Find Python, and notice a process that does not answer. -->

@@ -119,10 +119,15 @@ public final class SparkCluster implements Cluster {
 
     @Override
     public void send(Path file) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(spark); // Hadoop finds its file systems with it
         try {
             call(context, "addFile", file.toUri().toString());
         } catch (ReflectiveOperationException e) {
             throw stopped(e);
+        } finally {
+            thread.setContextClassLoader(before);
         }
     }
 
