@@ -6,7 +6,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
-import dsim.scenarios.compile.FaultType;
+import dsim.fault.FaultKind;
 import dsim.scenarios.compile.ProgramFormat;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.program.Checker;
@@ -51,7 +51,7 @@ final class HelpIndex {
         for (Algorithm<?, ?, ?> algorithm : registry.algorithms()) {
             add(Sort.ALGORITHM, algorithm.name(), algorithm.summary(), algorithm.example());
         }
-        for (FaultType fault : FaultType.values()) {
+        for (FaultKind fault : FaultKind.values()) {
             add(Sort.FAULT, fault.toString(), fault.doc(), "faults: [" + fault.example() + "]");
         }
         RunMetrics.ALL.forEach(metric -> add(metric, ImmutableList.of()));

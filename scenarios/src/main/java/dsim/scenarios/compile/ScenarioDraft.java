@@ -1,7 +1,6 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
-import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
@@ -163,7 +162,7 @@ public final class ScenarioDraft {
         String lasting = fault.lasting()
                 .map(duration -> "for: " + Quantity.DURATION.text(duration.toNanos()) + ", ")
                 .orElse("");
-        boolean isOfMessage = fault.fault() instanceof Fault.LoseMessage || fault.fault() instanceof Fault.DelayMessage;
+        boolean isOfMessage = fault.fault().singleMessage().isPresent();
         String at =
                 isOfMessage ? "" : "at: " + Quantity.DURATION.text(fault.at().toNanos()) + ", ";
         return value(

@@ -3,7 +3,7 @@ package dsim.scenarios.narration;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
-import dsim.fault.Fault;
+import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.FaultText;
@@ -75,9 +75,8 @@ public final class Narrator {
     /** Faults of nodes are described by the events of the nodes. A duration is left out, since the end is an event too. */
     private Optional<String> ofNetwork(TraceEvent event) {
         return Optional.ofNullable(faults.get(event.subject().toString()))
-                .filter(entry -> !(entry.fault() instanceof Fault.Crash
-                        || entry.fault() instanceof Fault.Restart
-                        || entry.fault() instanceof Fault.Pause))
+                .filter(entry -> entry.fault().kind().scope() != FaultKind.Scope.NODES
+                        || entry.fault().kind() == FaultKind.CLOCK)
                 .map(entry -> words.of(
                         new FaultSchedule.Entry(entry.at(), Optional.empty(), entry.fault(), true, entry.text())));
     }

@@ -3,8 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
-import dsim.fault.Fault;
-import dsim.fault.FaultSchedule;
+import dsim.fault.FaultKind;
 import dsim.network.DropReason;
 import dsim.network.Link;
 import dsim.scenarios.model.Scenario;
@@ -49,14 +48,6 @@ final class LocalTraffic implements TraceSink {
         return !scenario.network().base().equals(Link.lan())
                 || !scenario.network().rules().isEmpty()
                 || !scenario.faults().entries().stream()
-                        .map(FaultSchedule.Entry::fault)
-                        .allMatch(LocalTraffic::isOfNodes);
-    }
-
-    private static boolean isOfNodes(Fault fault) {
-        return fault instanceof Fault.Crash
-                || fault instanceof Fault.Restart
-                || fault instanceof Fault.Pause
-                || fault instanceof Fault.StepClock;
+                        .allMatch(entry -> entry.fault().kind().scope() == FaultKind.Scope.NODES);
     }
 }

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
 import dsim.actor.Address;
 import dsim.document.Numbers;
-import dsim.fault.Fault;
 import dsim.fault.FaultReport;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,8 +43,7 @@ final class RunStory {
         this.result = result;
         this.text = new FaultText(result.scenario());
         for (FaultReport.Line line : result.ledger().lines()) {
-            boolean isOfOneMessage = line.entry().fault() instanceof Fault.LoseMessage
-                    || line.entry().fault() instanceof Fault.DelayMessage;
+            boolean isOfOneMessage = line.entry().fault().singleMessage().isPresent();
             if (line.affected() > 0 || line.isIdle()) {
                 (isOfOneMessage && !line.isIdle() ? line.firedAtNanos() : line.armedAtNanos())
                         .ifPresent(nanos -> faults.merge(nanos, text.of(line), RunStory::both));

@@ -6,9 +6,9 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
-import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.trace.MessageIdentity;
 import dsim.trace.Payload;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -41,15 +41,10 @@ final class MessageNaming {
 
     /** The types of the single messages that faults name. */
     static ImmutableSet<String> typesIn(FaultSchedule faults) {
-        ImmutableSet.Builder<String> types = ImmutableSet.builder();
-        for (FaultSchedule.Entry entry : faults.entries()) {
-            if (entry.fault() instanceof Fault.LoseMessage lose) {
-                types.add(lose.message().type());
-            } else if (entry.fault() instanceof Fault.DelayMessage delay) {
-                types.add(delay.message().type());
-            }
-        }
-        return types.build();
+        return faults.entries().stream()
+                .flatMap(entry -> entry.fault().singleMessage().stream())
+                .map(MessageIdentity::type)
+                .collect(ImmutableSet.toImmutableSet());
     }
 
     /** Takes what the process says about a message that it is going to send. */

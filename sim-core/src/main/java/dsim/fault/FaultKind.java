@@ -1,0 +1,117 @@
+package dsim.fault;
+
+import com.google.common.base.Ascii;
+
+/** The kinds of faults, with their scopes and the words that describe them. Later releases may add kinds. */
+public enum FaultKind {
+    CRASH(
+            Scope.NODES,
+            true,
+            "crashed",
+            "nodes stop and lose what they had not persisted; with 'for' they restart at its end",
+            "{at: 5s, for: 2s, crash: {pick: 2, of: p}}"),
+    RESTART(
+            Scope.NODES,
+            false,
+            "restarted",
+            "crashed nodes start again, with their persisted state 'kept' or 'lost'",
+            "{at: 5s, crash: p1}, {at: 15s, restart: last-crashed, state: lost}"),
+    PAUSE(
+            Scope.NODES,
+            true,
+            "paused",
+            "nodes stop and keep their state; messages to them wait",
+            "{at: 5s, for: 2s, pause: p1}"),
+    CUT(
+            Scope.LINKS,
+            true,
+            "cut",
+            "links deliver nothing, in one or both directions",
+            "{at: 5s, for: 2s, cut: {from: p1, to: p2}}"),
+    PARTITION(
+            Scope.LINKS,
+            true,
+            "cut",
+            "nodes are split into blocks that cannot reach each other",
+            "{at: 5s, for: 2s, partition: {of: p, into: 2}}"),
+    HEAL(Scope.LINKS, false, "ended", "all cuts and partitions end", "{at: 5s, heal: all}"),
+    LOSS(Scope.LINKS, true, "lost", "links lose more messages", "{at: 5s, for: 2s, loss: {between: [p, p], p: 20%}}"),
+    SLOW(Scope.LINKS, true, "slowed", "links are slower", "{at: 5s, for: 2s, slow: {between: [p, p], factor: 10}}"),
+    DUPLICATE(
+            Scope.LINKS,
+            true,
+            "duplicated",
+            "links deliver more messages twice",
+            "{at: 5s, for: 2s, duplicate: {between: [p, p], p: 20%}}"),
+    CLOCK(
+            Scope.NODES,
+            false,
+            "set the clock of",
+            "clocks are set forward or back",
+            "{at: 5s, clock: {node: p1, step: -30s}}"),
+    LOSE(
+            Scope.MESSAGE,
+            false,
+            "lost",
+            "a single message is lost, named as reports name it",
+            "{lose: p1->p2 Election#1}"),
+    DELAY(
+            Scope.MESSAGE,
+            false,
+            "delayed",
+            "a single message takes longer",
+            "{delay: {message: p1->p2 Election#1, by: 300ms}}");
+
+    /** What a fault acts on. */
+    public enum Scope {
+        NODES,
+        LINKS,
+        /** A single message. Such a fault has no time of its own. */
+        MESSAGE
+    }
+
+    private final Scope scope;
+    private final boolean mayLast;
+    private final String pastTense;
+    private final String doc;
+    private final String example;
+
+    FaultKind(Scope scope, boolean mayLast, String pastTense, String doc, String example) {
+        this.scope = scope;
+        this.mayLast = mayLast;
+        this.pastTense = pastTense;
+        this.doc = doc;
+        this.example = example;
+    }
+
+    /** Returns what such a fault acts on. */
+    public Scope scope() {
+        return scope;
+    }
+
+    /** Returns whether such a fault can have a duration. The others take effect in an instant. */
+    public boolean mayLast() {
+        return mayLast;
+    }
+
+    /** Returns the verb for its effect, such as {@code crashed} in {@code crashed p1}. */
+    public String pastTense() {
+        return pastTense;
+    }
+
+    /** Returns the description in one line. */
+    public String doc() {
+        return doc;
+    }
+
+    /** Returns one or more example entries of {@code faults:}. */
+    public String example() {
+        return example;
+    }
+
+    /** Returns the key in scenarios, such as {@code crash}. */
+    @Override
+    public String toString() {
+        return Ascii.toLowerCase(name());
+    }
+}
