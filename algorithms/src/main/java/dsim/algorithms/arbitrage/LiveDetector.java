@@ -6,6 +6,7 @@ import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
@@ -41,10 +42,12 @@ final class LiveDetector implements LiveObserver {
         final long atNanos;
         final Cycle cycle;
         Optional<CycleEnded> end = Optional.empty();
+        private double bestProfit;
 
         private Opportunity(long atNanos, Cycle cycle) {
             this.atNanos = atNanos;
             this.cycle = cycle;
+            this.bestProfit = cycle.profit();
         }
     }
 
@@ -80,6 +83,10 @@ final class LiveDetector implements LiveObserver {
             Opportunity opportunity = new Opportunity(event.timeNanos(), found.cycle());
             opportunities.add(opportunity);
             open.put(found.cycle().currencies(), opportunity);
+        } else if (event.subject() instanceof CycleRepriced repriced) {
+            Optional.ofNullable(open.get(repriced.cycle().currencies()))
+                    .ifPresent(each -> each.bestProfit =
+                            Math.max(each.bestProfit, repriced.cycle().profit()));
         } else if (event.subject() instanceof CycleEnded ended) {
             Optional.ofNullable(open.remove(ended.cycle().currencies()))
                     .ifPresent(opportunity -> opportunity.end = Optional.of(ended));
@@ -185,7 +192,7 @@ final class LiveDetector implements LiveObserver {
                         route -> Numbers.significant(
                                 100
                                         * route.getValue().stream()
-                                                .mapToDouble(each -> each.cycle.profit())
+                                                .mapToDouble(each -> each.bestProfit)
                                                 .max()
                                                 .orElseThrow(),
                                 6))

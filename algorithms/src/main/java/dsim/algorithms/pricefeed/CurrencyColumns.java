@@ -67,9 +67,12 @@ final class CurrencyColumns {
                 : Optional.empty();
     }
 
-    /** The Bank of Canada calls its columns {@code FXUSDCAD}. */
+    /** The Bank of Canada calls its columns {@code FXUSDCAD}. Yahoo Finance writes {@code JPY=X} for USD/JPY. */
     private static String name(DelimitedTable table, int column) {
         String name = table.name(column);
+        if (name.matches("[A-Z]{3}=X")) {
+            return "USD" + name;
+        }
         return name.startsWith("FX") && QuoteCells.isPair(name.substring(2)) ? name.substring(2) : name;
     }
 

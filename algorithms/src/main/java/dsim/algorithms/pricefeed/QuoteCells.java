@@ -13,10 +13,12 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -94,7 +96,7 @@ final class QuoteCells {
     }
 
     /**
-     * Refuses the table if one of its columns may change the quotes, and otherwise names those that were not read.
+     * Refuses the table if one of its columns may change the quotes, and otherwise names those that were not read. Call it after the last row.
      *
      * @param used the columns of time, currencies and prices
      * @return a clause for the summary
@@ -111,7 +113,27 @@ final class QuoteCells {
             DoubtfulColumns.refuseTimes(table, time, timeUnit.isPresent(), dates);
         }
         DoubtfulColumns.refuseCosts(table, all, hasBothSides);
-        return table.unused(all);
+        return table.unused(all)
+                + (time < 0 && separateRepetitions()
+                        ? "; without times, a market that is quoted again begins the next moment"
+                        : "");
+    }
+
+    /** Quotes of one moment would replace each other unseen, so each repetition of a market is a microsecond later. */
+    private boolean separateRepetitions() {
+        Set<List<Currency>> markets = new HashSet<>();
+        long micros = 0;
+        for (int i = 0; i < quotes.size(); i++) {
+            Quote quote = quotes.get(i);
+            List<Currency> market = List.of(quote.base(), quote.in());
+            if (markets.contains(market)) {
+                markets.clear();
+                micros++;
+            }
+            markets.add(market);
+            quotes.set(i, new Quote(micros, quote.base(), quote.in(), quote.price()));
+        }
+        return micros > 0;
     }
 
     static boolean isCode(String cell) {

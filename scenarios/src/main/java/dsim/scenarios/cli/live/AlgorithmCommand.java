@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.live;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
@@ -10,8 +11,11 @@ import dsim.algorithm.LiveMode.FileReport;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithm.MessageFile;
+import dsim.document.Answer;
 import dsim.document.Command;
+import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Section;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Endpoint;
 import dsim.scenarios.cli.console.ExitCode;
@@ -300,6 +304,23 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
         }
     }
 
+    /** The short answer shows how a file was read, since what was left out may change the result. */
+    private static ImmutableList<Section> withSummary(ImmutableList<Section> sections, InputFile file) {
+        Section read = Facts.of(
+                "",
+                "",
+                new Fact(
+                        "",
+                        file.summary().isPresent() ? "read" : "",
+                        file.summary().orElse("")));
+        return sections.stream().anyMatch(Answer.class::isInstance)
+                ? ImmutableList.<Section>builder()
+                        .addAll(sections)
+                        .add(Answer.of().showing(read))
+                        .build()
+                : sections;
+    }
+
     private int offline(
             LiveSession session, ParseResult reading, InputFile file, MessageFile<M> messages, LiveObserver observer) {
         Scenario scenario = reading.orThrow();
@@ -309,8 +330,9 @@ public final class AlgorithmCommand<C extends Record, M, O extends Record> imple
             RunResult result = OfflineRun.of(
                     scenario, main(reading).addresses().get(0), messages, interruption, observer, narration);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
-            RunReport report =
-                    new RunReport(result).sections(observer.sections()).wallMillis(wallMillis);
+            RunReport report = new RunReport(result)
+                    .sections(withSummary(observer.sections(), file))
+                    .wallMillis(wallMillis);
             report.fact(new Fact("file", "", value(OFFLINE)));
             file.summary().ifPresent(summary -> report.fact(new Fact("read", "read", summary)));
             report.fact(new Fact("malformedDatagrams", "", messages.malformed()));
