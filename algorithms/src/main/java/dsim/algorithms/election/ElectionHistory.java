@@ -46,6 +46,12 @@ public final class ElectionHistory implements TraceSink {
     /** Whether the present handler is that of a counted message. */
     private boolean isReaction;
 
+    /** Whether that message came from a member of another program. */
+    private boolean isForStranger;
+
+    /** The answers to such messages since all last agreed. They belong to the next election. */
+    private final List<String> earlyAnswers = new ArrayList<>();
+
     /** Whether a node has failed, joined or resumed since the last election began. */
     private boolean hasGroupChanged;
 
@@ -95,7 +101,10 @@ public final class ElectionHistory implements TraceSink {
     public void on(TraceEvent event) {
         leadership.on(event);
         switch (event.kind()) {
-            case DELIVER -> isReaction = counted.containsKey(event.subject().getClass());
+            case DELIVER -> {
+                isReaction = counted.containsKey(event.subject().getClass());
+                isForStranger = isReaction && !members.containsKey(event.peer());
+            }
             case START, TIMER, ACTION, DISCONNECT -> isReaction = false;
             case CRASH, PAUSE, RESUME -> onFault(event);
             case OBSERVATION -> onObservation(event);
@@ -176,6 +185,8 @@ public final class ElectionHistory implements TraceSink {
         election.members.putAll(members);
         election.dead.addAll(dead);
         election.order = order;
+        election.messages.addAll(earlyAnswers);
+        earlyAnswers.clear();
         election.isDisturbed = !paused.isEmpty();
         hasGroupChanged = false;
         elections.add(election);
@@ -215,7 +226,9 @@ public final class ElectionHistory implements TraceSink {
 
     private void onSend(ObservedElection election, TraceEvent event) {
         String kind = counted.get(event.subject().getClass());
-        if (kind != null) {
+        if (ElectionCost.OK.equals(kind) && isReaction && isForStranger && election.leader.isPresent()) {
+            earlyAnswers.add(kind);
+        } else if (kind != null) {
             election.messages.add(kind);
             election.lastSendNanos = event.timeNanos();
         }

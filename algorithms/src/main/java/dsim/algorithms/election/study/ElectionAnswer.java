@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The answer of {@code measure elections}: for each situation, the mean of every algorithm, and which one is cheapest. */
+/** The answer of {@code measure elections}: for each situation, the mean of every algorithm, and which one is cheapest with the same number of live nodes. */
 final class ElectionAnswer {
 
     private final ImmutableSortedSet<Integer> sizes;
@@ -37,15 +37,16 @@ final class ElectionAnswer {
 
     /** Adds the table of a situation. */
     void show(String situation, List<MeasuredCase> cases) {
-        boolean isAllMeasured = cases.stream().allMatch(each -> sizes.stream().allMatch(each::isMeasuredAt));
+        boolean isAllMeasured =
+                cases.stream().allMatch(each -> sizes.stream().allMatch(live -> each.isMeasuredAt(each.nodes(live))));
         Table.Columns<MeasuredCase> table = Table.of(
                         "",
-                        situation + ": messages on average, by the number of nodes n"
+                        situation + ": messages on average, by the number of live nodes"
                                 + (isAllMeasured ? "" : "; * not simulated"),
                         cases)
                 .words("", "algorithm", MeasuredCase::algorithm)
                 .words("", "closed form", each -> each.mean().formula());
-        sizes.forEach(n -> table.numbers("", Numbers.grouped(n), each -> mean(each, n)));
+        sizes.forEach(live -> table.numbers("", Numbers.grouped(live), each -> mean(each, each.nodes(live))));
         tables.add(table.build());
     }
 
@@ -69,7 +70,7 @@ final class ElectionAnswer {
         }
     }
 
-    /** Such as {@code ring}, or {@code Bully (n = 4), Chang–Roberts (n = 8 to 64)}. */
+    /** Such as {@code ring}, or {@code Bully (4 live), then Chang–Roberts (8 to 64 live)}. */
     private String cheapest(List<MeasuredCase> cases, Function<MeasuredCase, ClosedForm> form) {
         List<String> parts = new ArrayList<>();
         int from = sizes.first();
@@ -79,8 +80,8 @@ final class ElectionAnswer {
             if (next == null && parts.isEmpty()) {
                 return winner;
             } else if (next == null || !winner.equals(cheapest(cases, form, next))) {
-                parts.add(winner + " (n\u00a0=\u00a0" + (from == n ? "" : Numbers.grouped(from) + " to ")
-                        + Numbers.grouped(n) + ")");
+                parts.add(winner + " (" + (from == n ? "" : Numbers.grouped(from) + " to ") + Numbers.grouped(n)
+                        + "\u00a0live)");
                 from = next == null ? n : next;
             }
         }
@@ -89,7 +90,7 @@ final class ElectionAnswer {
 
     private static String cheapest(List<MeasuredCase> cases, Function<MeasuredCase, ClosedForm> form, int n) {
         ToDoubleFunction<MeasuredCase> cost =
-                each -> form.apply(each).messages().applyAsDouble(n);
+                each -> form.apply(each).messages().applyAsDouble(each.nodes(n));
         double least = cases.stream().mapToDouble(cost).min().orElseThrow();
         return cases.stream()
                 .filter(each -> cost.applyAsDouble(each) == least)

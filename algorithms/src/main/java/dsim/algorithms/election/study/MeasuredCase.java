@@ -112,6 +112,11 @@ record MeasuredCase(
                 .collect(ImmutableList.toImmutableList());
     }
 
+    /** The number of all nodes, n, at a number of live ones. */
+    int nodes(int live) {
+        return live + comparison.map(Comparison::dead).orElse(0);
+    }
+
     boolean isMeasuredAt(int n) {
         return sizes.stream().anyMatch(size -> size.n() == n);
     }
