@@ -20,4 +20,4 @@ expect:
   - {always: nothing-found}
   - {eventually: feed-heard, within: 1s}
 
-measure: [arbitrage.quotes, arbitrage.opportunities]
+measure: [arbitrage.opportunities, arbitrage.quotes]

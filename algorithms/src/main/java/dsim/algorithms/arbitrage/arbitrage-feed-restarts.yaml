@@ -25,4 +25,4 @@ expect:
   - {eventually: feed-heard, within: 4s, after: restart, says: "All detectors receive quotes again within {value} after the restart."}
   - {at: end, metric: arbitrage.precision, min: 100%}
 
-measure: [arbitrage.quotes, arbitrage.opportunities, arbitrage.recall]
+measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities]

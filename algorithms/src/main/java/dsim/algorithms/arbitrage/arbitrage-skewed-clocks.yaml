@@ -21,4 +21,4 @@ expect:
   - {always: loops-pay}
   - {at: end, metric: arbitrage.recall, min: 60%, max: 66.7%}
 
-measure: [arbitrage.quotes, arbitrage.opportunities, arbitrage.precision]
+measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities, arbitrage.precision]

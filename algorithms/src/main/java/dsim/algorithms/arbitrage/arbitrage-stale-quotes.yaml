@@ -22,4 +22,4 @@ expect:
   - {sometimes: opportunity-open}
   - {at: end, metric: arbitrage.precision, min: 100%}
 
-measure: [arbitrage.quotes, arbitrage.opportunities, arbitrage.recall]
+measure: [arbitrage.precision, arbitrage.quotes, arbitrage.opportunities, arbitrage.recall]

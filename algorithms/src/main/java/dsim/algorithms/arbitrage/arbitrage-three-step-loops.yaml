@@ -23,4 +23,4 @@ expect:
   - {at: end, metric: arbitrage.recall, min: 85%, says: "The detectors find {value} of the planted cycles."}
   - {at: end, metric: arbitrage.delay, max: 400ms}
 
-measure: [arbitrage.quotes, arbitrage.opportunities]
+measure: [arbitrage.recall, arbitrage.precision, arbitrage.quotes, arbitrage.opportunities]

@@ -42,4 +42,4 @@ expect:
   - {at: end, metric: tampered.left, max: 0, says: "No node keeps a tampered block in its best chain."}
   - {at: end, metric: best-blocks, min: 1, max: 1}
 
-measure: [blocks.relayed, hops, tampered.spread, tampered.left]
+measure: [tampered.spread, tampered.left, blocks.relayed, hops]

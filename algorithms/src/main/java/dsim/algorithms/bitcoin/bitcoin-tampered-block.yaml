@@ -40,4 +40,4 @@ expect:
   - {at: end, metric: tampered.spread, max: 0}
   - {at: end, metric: blocks.relayed, min: 49, max: 49, says: "Nodes accept a block from another node {value} times."}
 
-measure: [blocks.relayed, hops, tampered.spread]
+measure: [tampered.spread, blocks.relayed, hops]

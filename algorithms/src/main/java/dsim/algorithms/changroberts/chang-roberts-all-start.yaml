@@ -24,7 +24,6 @@ expect:
   - {always: at-most-one-leader}
   - {always: lower-never-leads}
   - {eventually: leader-agreed, within: 200ms}
-  - {at: end, metric: election.messages, min: 23, max: 44,
-     says: "If every id went all the way round, 8 nodes would send 8² + 8 = 72 messages."}
+  - {at: end, metric: election.messages, min: 23, max: 44}
 
 measure: [election.messages, election.duration, election.count]

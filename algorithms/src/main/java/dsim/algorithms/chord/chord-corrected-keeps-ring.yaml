@@ -24,3 +24,6 @@ expect:
   - {eventually: one-ring, within: 1s, after: crash}
   - {eventually: ordered-ring, within: 45s, after: crash}
   - {always: stable-base}
+  - {finally: successors-right}
+
+measure: [chord.maintenance]

@@ -23,3 +23,5 @@ faults:
 
 expect:
   - {eventually: ring-lost, within: 10s, after: crash}
+
+measure: [chord.maintenance]

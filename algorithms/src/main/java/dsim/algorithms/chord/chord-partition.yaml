@@ -17,3 +17,5 @@ faults:
 expect:
   - {eventually: separate-rings, within: 30s, after: partition}
   - {eventually: separate-rings, within: 50s, after: heal}
+
+measure: [chord.maintenance]

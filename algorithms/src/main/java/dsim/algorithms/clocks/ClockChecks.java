@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.Claim;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.check.Condition;
+import dsim.document.Numbers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +46,7 @@ final class ClockChecks {
                                             .flatMap(other -> excess(own, other, claim, maxDriftPpm / 1e6)))
                                     .map(excess -> event.node().host() + " is " + excess);
                         },
-                        () -> claiming.size() + " clocks are within their bounds")
+                        () -> "compared with the server: " + Numbers.counted(claiming.size(), "clock"))
                 .involving(() -> references)
                 .judging("clock", claiming::size)
                 .covering(

@@ -23,7 +23,7 @@ nodes:
 expect:
   - {always: within-bound}
   - {always: clocks-within-bound,
-     says: "Each clock is within its claimed bound, so the order of two time stamps is certain if they differ by more than both bounds together."}
+     says: "Each clock is within its claimed bound."}
   - {at: end, metric: clock.bound, max: 70ms}
   - {at: end, metric: clock.skew, max: 39ms}
 

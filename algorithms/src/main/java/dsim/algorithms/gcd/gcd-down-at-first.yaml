@@ -22,6 +22,6 @@ nodes:
 
 expect:
   - {always: at-most-one-leader}
-  - {eventually: leader-agreed, within: 18s, says: "The first members agree on a leader within {value}."}
+  - {eventually: leader-agreed, within: 18s, says: "All running members agree on a leader within {value}."}
 
 measure: [election.messages, election.duration]

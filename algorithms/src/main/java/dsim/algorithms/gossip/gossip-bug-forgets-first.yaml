@@ -32,3 +32,5 @@ chaos: {kinds: [pause], faults: 1..5, for: 100ms..8s, from: 25s, to: 55s, nodes:
 
 expect:
   - {eventually: everyone-heard, says: "In this run, the messages arrive; 'dsim hunt gossip-bug-forgets-first' finds the bug."}
+
+measure: [gossip.coverage]

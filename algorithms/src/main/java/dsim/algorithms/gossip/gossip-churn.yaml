@@ -36,7 +36,7 @@ expect:
   - {eventually: dead-reported, within: 41.1s, after: crash}
   - {eventually: seeds-know, within: 75s, after: crash}
   - {at: end, metric: seeds.wrong-degrees, max: 0, says: "At the end, the seeds list the correct degree of every live peer."}
-  - {at: end, metric: overlay.components, max: 1, says: "The overlay is connected at the end."}
+  - {at: end, metric: overlay.components, max: 1, says: "The peers that have joined are connected at the end."}
   - {at: end, metric: gossip.coverage, min: 97%}
 
-measure: [gossip.detection, gossip.false-deaths]
+measure: [seeds.wrong-degrees, overlay.components, gossip.detection, gossip.false-deaths]

@@ -22,7 +22,7 @@ expect:
   - {always: no-false-deaths}
   - {eventually: everyone-heard}
   - {eventually: dead-reported, within: 41.1s, after: crash,
-     says: "A seed removes the crashed peer within {value} after the crash, on the report of a neighbour."}
+     says: "A seed removes the crashed peer within {value}."}
   - {eventually: seeds-know, within: 46.2s, after: crash}
   - {at: end, metric: gossip.coverage, min: 100%}
   - {at: end, metric: gossip.detection, min: 28s, max: 41.1s}

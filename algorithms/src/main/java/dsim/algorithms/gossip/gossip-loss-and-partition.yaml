@@ -29,4 +29,4 @@ expect:
   - {at: end, metric: gossip.false-deaths, max: 50, says: "Live neighbours are declared dead {value} times."}
   - {at: end, metric: overlay.components, max: 1}
 
-measure: [gossip.redundancy, gossip.latency, seeds.wrong-degrees]
+measure: [gossip.coverage, gossip.false-deaths, gossip.redundancy, gossip.latency, seeds.wrong-degrees]

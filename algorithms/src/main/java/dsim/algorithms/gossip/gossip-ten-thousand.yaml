@@ -31,4 +31,4 @@ expect:
   - {at: end, metric: gossip.coverage, min: 100%}
   - {at: end, metric: seeds.wrong-degrees, max: 0}
 
-measure: [overlay.degrees, gossip.hops, gossip.redundancy]
+measure: [gossip.coverage, gossip.hops, gossip.redundancy, overlay.degrees]

@@ -25,5 +25,5 @@ nodes:
 
 expect:
   - {always: peers-within-bandwidth}
-  - {always: no-piece-lost, says: "No piece is lost: at all times, each one is stored by a peer that is present."}
+  - {always: no-piece-lost, says: "No piece is lost."}
   - {eventually: peers-complete, within: 300s}

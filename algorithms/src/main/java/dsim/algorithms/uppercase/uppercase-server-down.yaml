@@ -18,3 +18,5 @@ faults:
 
 expect:
   - {at: end, metric: messages.delivered, max: 0}
+  - {at: end, metric: requests.refused, min: 1, max: 1}
+  - {at: end, metric: requests.unanswered, min: 1, max: 1}

@@ -128,7 +128,8 @@ class ConditionsTest {
 
             assertTrue(condition.holds());
             assertEquals(
-                    "two leaders for at most 7.000 s; 1.000 s are allowed for a handover", condition.explanation());
+                    "a node took the lead 2 times; two leaders for at most 7.000 s; 1.000 s are allowed for a handover",
+                    condition.explanation());
             assertEquals(TraceEvent.noNode(), condition.node());
         }
 
@@ -256,7 +257,7 @@ class ConditionsTest {
             story.notes(p(2), new AcceptedLeader(THREE));
 
             assertTrue(condition.holds());
-            assertEquals("no node follows a lower one", condition.explanation());
+            assertEquals("1 node followed a leader, and none a lower one", condition.explanation());
             assertEquals(TraceEvent.noNode(), condition.node());
         }
 

@@ -30,6 +30,7 @@ import dsim.random.Seed;
 import dsim.reports.stats.Interval;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
 import java.util.ArrayList;
@@ -153,10 +154,14 @@ public final class SweepReport {
         this.shown = shown();
     }
 
-    /** The metrics to show: those of the scenario or else of its algorithms, and the target's. Default: messages. */
+    /** The metrics to show: those that the scenario measures, or else those that it checks and those of its algorithms, and the target's. Default: messages. */
     private ImmutableList<String> shown() {
+        Stream<MetricDefinition> bounded = scenario.claims().stream()
+                .flatMap(claim ->
+                        claim instanceof ExpectationSpec.AtEnd bound ? Stream.of(bound.measure()) : Stream.empty());
         Stream<MetricDefinition> named = scenario.measures().isEmpty()
-                ? scenario.algorithms().stream().flatMap(algorithm -> algorithm.metrics().stream())
+                ? Stream.concat(
+                        bounded, scenario.algorithms().stream().flatMap(algorithm -> algorithm.metrics().stream()))
                 : scenario.measures().stream();
         ImmutableList<String> present = Stream.concat(
                         named.map(MetricDefinition::name),

@@ -86,7 +86,7 @@ public final class GossipMetrics {
         return peer -> peer.check(
                         "seeds-know",
                         "the seeds list the correct degree of every live peer; judges the lists of the running seeds; vacuous if a running peer is in none",
-                        run -> new GossipChecks.SeedsKnow())
+                        run -> new GossipChecks.SeedsKnow().covering(run.nodes(), Joined.class::isInstance))
                 .metric(SEED_LISTS.metric(
                         "seeds.wrong-degrees",
                         COUNT,

@@ -89,6 +89,6 @@ public final class NoPieceLost implements Condition {
     public String explanation() {
         return !hasBegun
                 ? "no peer with the whole file has joined"
-                : lost + " of " + copies.length + " pieces are stored by no present peer";
+                : (copies.length - lost) + " of " + copies.length + " pieces are stored by a present peer";
     }
 }
