@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true)
 final class NewLibraryCommand implements Callable<Integer> {
 
-    private static final String DIRECTORY = "dsim-repository";
+    static final String DIRECTORY = "dsim-repository";
 
     /** Guava is part of the API. The library holds all other dependencies under names of its own. */
     private static final String GUAVA =
@@ -31,18 +31,28 @@ final class NewLibraryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        new NewDirectory(console, Path.of(DIRECTORY)).update(repository());
+        console.out().println("<!-- " + DIRECTORY + ": created. Paste this into pom.xml, before </project>. -->");
+        console.out().print(snippet());
+        return ExitCode.OK;
+    }
+
+    /** The content of the directory {@value #DIRECTORY}. */
+    static NewDirectory.Content repository() {
         Path jar = ProjectRepository.programJar("dsim-library.jar");
         Path sources = ProjectRepository.programJar("dsim-sources.jar");
-        new NewDirectory(console, Path.of(DIRECTORY)).update(root -> {
+        return root -> {
             ProjectRepository repository = new ProjectRepository(root, "dsim-library", BuildVersion.number());
             repository.addJar(jar, ".jar");
             repository.addJar(sources, "-sources.jar");
             repository.addPom(GUAVA);
-        });
-        String snippet = Resources.toString(
-                Resources.getResource(NewLibraryCommand.class, "project/library.xml"), StandardCharsets.UTF_8);
-        console.out().println("<!-- " + DIRECTORY + ": created. Paste this into pom.xml, before </project>. -->");
-        console.out().print(snippet.replace("#version#", BuildVersion.number()));
-        return ExitCode.OK;
+        };
+    }
+
+    /** What a {@code pom.xml} needs to use the repository. */
+    static String snippet() throws IOException {
+        return Resources.toString(
+                        Resources.getResource(NewLibraryCommand.class, "project/library.xml"), StandardCharsets.UTF_8)
+                .replace("#version#", BuildVersion.number());
     }
 }

@@ -39,7 +39,8 @@ class DocsTest {
     private static final Pattern LINE = Pattern.compile("(?:scenarios/target/)?dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
     private static final Pattern ENDLESS =
-            Pattern.compile("new (algorithm .*|library)|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*");
+            Pattern.compile("new (algorithm .*|library)|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*"
+                    + "|.* --example library|hunt restart.yaml .*|.* --debug .*");
 
     /** They need the simulator for browsers, which only a complete build has. */
     private static final Pattern IN_BROWSER = Pattern.compile("playground .*|.* --live");
