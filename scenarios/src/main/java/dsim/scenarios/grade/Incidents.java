@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 /** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
 final class Incidents implements StepListener {
 
-    /** Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have spoilt. */
-    private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error");
+    /** Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have spoilt. Python 3.12 accepts more f-strings. */
+    private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error(?!: f-string)");
 
     /** Many programs reject their command line with status 0. */
     private static final Pattern USAGE = Pattern.compile("(?i)\\busage\\b|argument");

@@ -190,6 +190,6 @@ class GradeIT {
         Shell.in(lab.directory())
                 .with(fast)
                 .run("grade", "s.yaml", "gus")
-                .assertSays(5, "gus open no result", "0 messages (--for allows more)");
+                .assertSays(5, "gus open no result", "0 messages (--for allows more)", "p was at a.py:2");
     }
 }

@@ -164,7 +164,11 @@ def _verdict(error: AssertionError | _Open) -> _Verdict:
 
 
 def _worst(verdicts: list[_Verdict]) -> _Verdict:
-    return min(verdicts, key=lambda verdict: (FAILED, OPEN, PASSED).index(verdict.status))
+    """Of several failures, the earliest may have caused the others."""
+    return min(
+        verdicts,
+        key=lambda each: ((FAILED, OPEN, PASSED).index(each.status), math.inf if each.time is None else each.time),
+    )
 
 
 def _line(name: str, points: float, verdict: _Verdict) -> str:

@@ -7,8 +7,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import cache
-from itertools import chain
 from typing import Any
+
+POINTS = {"asks": 2, "answers": 2, "yields": 2, "announces": 3, "settles": 1}
 
 GCD = "gcd"
 ELECTION = ("ELECTION", "ELECT")
@@ -35,6 +36,9 @@ LATE_ROUNDS_MAX = 3
 
 Identity = tuple[int, ...]
 
+Unmet = Iterator[tuple[str, float, list[str]]]
+"""What a member has neglected, when, and the nodes that this concerns."""
+
 
 @dataclass
 class Phase:
@@ -56,6 +60,11 @@ class Phase:
             for m in self.messages
             if m.type.upper() in verbs and sender in (None, m.sender) and receiver in (None, m.receiver)
         ]
+
+    def last_sign(self, node: str) -> float:
+        """When a node last sent or got a message, while the election was due."""
+        due = [m for m in self.messages if node in (m.sender, m.receiver) and m.time < self.start + SETTLED]
+        return max((m.arrived or m.time for m in due), default=self.start)
 
 
 def identities(run: Any) -> dict[str, Identity]:
@@ -121,58 +130,63 @@ def is_answered_at_once(phase: Phase, election: Any) -> bool:
     return any(election.time <= answer.time <= election.time + AT_ONCE for answer in answers)
 
 
-def usurpations(phase: Phase, programs: list[str]) -> Iterator[str]:
+def usurpations(phase: Phase, programs: list[str]) -> Unmet:
     """Announcements of a member that has not waited for an answer, or has ignored it."""
     for announced in [m for m in phase.sent(COORDINATOR) if m.sender in programs]:
         node, time = announced.sender, announced.time
         for higher in [other for other in phase.live if is_higher(other, node)]:
             asked = [m for m in phase.sent(ELECTION, node, higher) if time - SETTLED <= m.time <= time + AT_ONCE]
             if asked and all(is_answered_at_once(phase, m) for m in asked):
-                yield f"{node} announces itself at {time:.3f} s, although {higher} answers its election"
+                reason = f"{node} announces itself at {time:.3f} s, although {higher} answers its election"
+                yield reason, time, [node, higher]
 
 
-def missing_elections(phase: Phase, programs: list[str]) -> Iterator[str]:
+def missing_elections(phase: Phase, programs: list[str]) -> Unmet:
     for node in phase.newcomers:
         if node in programs and node != phase.live[-1]:
             if not any(is_higher(m.receiver, node) for m in phase.sent(ELECTION, node)):
-                yield f"{node} asks no higher member"
+                yield f"{node} asks no higher member", phase.last_sign(node), [node, phase.live[-1]]
 
 
-def missing_answers(phase: Phase, programs: list[str]) -> Iterator[str]:
+def missing_answers(phase: Phase, programs: list[str]) -> Unmet:
     """An election needs no answer if a leader is announced to its receiver meanwhile."""
     for m in phase.sent(ELECTION):
         is_due = m.arrived is not None and m.arrived < phase.start + SETTLED and is_higher(m.receiver, m.sender)
         if is_due and m.receiver in programs and not phase.sent(OK, m.receiver, m.sender):
             if not any(abs(other.time - m.time) <= AT_ONCE for other in phase.sent(COORDINATOR, None, m.receiver)):
-                yield f"{m.receiver} does not answer the election that {m.sender} sent at {m.time:.3f} s"
+                reason = f"{m.receiver} does not answer the election that {m.sender} sent at {m.time:.3f} s"
+                yield reason, m.arrived, [m.receiver, m.sender]
 
 
-def missing_announcements(phase: Phase, followers: list[str]) -> Iterator[str]:
+def missing_announcements(phase: Phase, followers: list[str]) -> Unmet:
     highest = phase.live[-1]
     for node in followers:
         if all(m.arrived is None for m in phase.sent(COORDINATOR, highest, node)):
-            yield f"{highest} is the highest, but no announcement of it reaches {node}"
+            reason = f"{highest} is the highest, but no announcement of it reaches {node}"
+            yield reason, phase.last_sign(highest), [highest, node]
 
 
-def wrong_leaders(phase: Phase) -> Iterator[str]:
+def wrong_leaders(phase: Phase) -> Unmet:
     *followers, highest = phase.live
     for node in followers:
         heard = sorted((m.arrived, m.sender) for m in phase.sent(COORDINATOR, None, node) if m.arrived is not None)
         if heard and (last := heard[-1])[1] != highest:
-            yield f"{last[1]} is the last to announce itself to {node}, at {last[0]:.3f} s, although {highest} is up"
+            reason = f"{last[1]} is the last to announce itself to {node}, at {last[0]:.3f} s, although {highest} is up"
+            yield reason, last[0], [last[1], node, highest]
 
 
-def endless_elections(phase: Phase, programs: list[str]) -> Iterator[str]:
+def endless_elections(phase: Phase, programs: list[str]) -> Unmet:
     late = [m for m in phase.sent(ELECTION) if m.sender in programs and m.time > phase.start + SETTLED]
     if len({int(m.time) for m in late}) > LATE_ROUNDS_MAX:
-        yield f"the elections do not end: {late[-1].sender} holds another one at {late[-1].time:.3f} s"
+        reason = f"the elections do not end: {late[-1].sender} holds another one at {late[-1].time:.3f} s"
+        yield reason, late[-1].time, [late[-1].sender]
 
 
-def dead_programs(phase: Phase, programs: list[str]) -> Iterator[str]:
+def dead_programs(phase: Phase, programs: list[str]) -> Unmet:
     signs = {m.sender for m in phase.messages} | {m.receiver for m in phase.messages if m.arrived is not None}
     for node in phase.live:
         if node in programs and node not in signs:
-            yield f"{node} neither sends nor receives a message"
+            yield f"{node} neither sends nor receives a message", phase.start, [node]
 
 
 def feigns_failures(phase: Phase) -> bool:
@@ -185,48 +199,59 @@ def feigns_failures(phase: Phase) -> bool:
     return has_rejoined or any(time > announced[0] + AT_ONCE for time in announced)
 
 
-def fail(phase: Phase, *unmet: Iterator[str]) -> None:
-    for duty in chain(*unmet):
-        raise AssertionError(f"after {phase.change}, {duty}")
+def judge(run: Any, duty: str, phase: Phase, unmet: Unmet) -> None:
+    with run.duty(duty, POINTS[duty]):
+        for reason, time, nodes in unmet:
+            run.fail(f"after {phase.change}, {reason}", time, nodes)
+
+
+def doubt(run: Any, duty: str, reason: str) -> None:
+    with run.duty(duty, POINTS[duty]):
+        run.leave_open(reason)
 
 
 def judge_strictly(all_phases: list[Phase], run: Any) -> None:
     rests = not all(any(endless_elections(phase, run.nodes)) for phase in all_phases[1:])
     for phase in all_phases:
-        fail(
-            phase,
-            missing_elections(phase, run.nodes),
-            missing_answers(phase, run.nodes),
-            usurpations(phase, run.nodes),
-            missing_announcements(phase, phase.live[:-1]),
-            wrong_leaders(phase),
-            endless_elections(phase, run.nodes if rests else []),
-        )
+        judge(run, "asks", phase, missing_elections(phase, run.nodes))
+        judge(run, "answers", phase, missing_answers(phase, run.nodes))
+        judge(run, "yields", phase, usurpations(phase, run.nodes))
+        judge(run, "announces", phase, missing_announcements(phase, phase.live[:-1]))
+        judge(run, "settles", phase, wrong_leaders(phase))
+        judge(run, "settles", phase, endless_elections(phase, run.nodes if rests else []))
     if not rests:
-        run.leave_open("the programs hold elections all the time, perhaps in place of probes")
+        doubt(run, "settles", "the programs hold elections all the time, perhaps in place of probes")
 
 
 def judge_despite_feigning(all_phases: list[Phase], run: Any) -> None:
     """A feigned failure explains any short silence, and may interrupt each election that waits for a dead member."""
     waiting = [phase for phase in all_phases if "crashes" in phase.change]
-    for phase in all_phases:
-        witnesses = [] if phase in waiting else [WITNESS]
-        fail(
-            phase,
-            missing_elections(phase, run.nodes),
-            missing_announcements(phase, witnesses),
-            dead_programs(phase, run.nodes),
-        )
     whole = replace(all_phases[-1], change="all changes", messages=run.messages)
-    assert any(m.sender in run.nodes for m in whole.sent(OK)), "no program ever answers an election"
-    fail(whole, missing_announcements(whole, [node for node in whole.live[:-1] if node in run.nodes]))
     below_witness = [node for node in run.nodes if is_higher(WITNESS, node)]
     rash = [phase for phase in all_phases if any(usurpations(phase, below_witness))]
-    if 2 * len(rash) > len(all_phases):  # a single answer may have come during a feigned failure
-        fail(rash[0], usurpations(rash[0], below_witness))
+    is_rash = 2 * len(rash) > len(all_phases)  # a single answer may have come during a feigned failure
+    for phase in all_phases:
+        judge(run, "asks", phase, missing_elections(phase, run.nodes))
+        with run.duty("answers", POINTS["answers"]):
+            assert any(m.sender in run.nodes for m in whole.sent(OK)), "no program ever answers an election"
+        judge(run, "yields", phase, usurpations(phase, below_witness if is_rash else []))
+        judge(run, "announces", phase, missing_announcements(phase, [] if phase in waiting else [WITNESS]))
+        judge(run, "settles", phase, dead_programs(phase, run.nodes))
+    judge(run, "announces", whole, missing_announcements(whole, [n for n in whole.live[:-1] if n in run.nodes]))
     for phase in waiting:
-        for duty in missing_announcements(phase, [WITNESS]):
-            run.leave_open(f"the programs seem to feign failures, which may be why after {phase.change}, {duty}")
+        for reason, *_ in missing_announcements(phase, [WITNESS]):
+            why = f"the programs seem to feign failures, which may be why after {phase.change}, {reason}"
+            doubt(run, "announces", why)
+
+
+def doubt_idle_duties(run: Any, whole: Phase) -> None:
+    """A program that does nothing breaks few rules."""
+    if not any(m.receiver in run.nodes for m in whole.sent(OK)):
+        doubt(run, "yields", "no election of a program is answered")
+    if not any(m.sender in run.nodes for m in whole.sent(OK)):
+        doubt(run, "answers", "no program has to answer an election")
+    if not any(m.sender in run.nodes for m in whole.sent(COORDINATOR)):
+        doubt(run, "settles", "no program announces itself")
 
 
 def doubt_printed_leaders(run: Any, phase: Phase, ids: dict[str, Identity]) -> None:
@@ -251,4 +276,6 @@ def check(run: Any) -> None:
     else:
         judge_strictly(all_phases, run)
         for phase in all_phases:
-            doubt_printed_leaders(run, phase, ids)
+            with run.duty("settles", POINTS["settles"]):
+                doubt_printed_leaders(run, phase, ids)
+    doubt_idle_duties(run, replace(all_phases[-1], messages=run.messages))
