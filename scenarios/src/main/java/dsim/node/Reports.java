@@ -80,9 +80,13 @@ public final class Reports {
 
     /** Warns once for each line of the program. */
     public static void warn(String text) {
-        String where = here();
-        if (WARNED.add(where)) {
-            Channel.send("warning", portable(where + ": " + text));
+        warn(here(), text);
+    }
+
+    /** Warns once for each subject. */
+    public static void warn(String subject, String text) {
+        if (WARNED.add(subject)) {
+            Channel.send("warning", portable(here() + ": " + text));
         }
     }
 

@@ -11,7 +11,7 @@ public enum DropReason {
     /** A cut or partition has dropped it. */
     CUT,
 
-    /** It would have to wait too long for bandwidth. */
+    /** It would have to wait too long for bandwidth, or the receive buffer of a program is full. */
     QUEUE_FULL,
 
     /** The receiver is down. */

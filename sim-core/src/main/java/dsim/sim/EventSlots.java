@@ -18,7 +18,7 @@ final class EventSlots {
         SEGMENT,
         /** The answer of a storage. */
         STORED,
-        /** A start in a run with programs. Nodes start in their order, as in terminals that are opened one by one. */
+        /** The start of a node that has only sockets. Such nodes start in their order. */
         LAUNCH,
         /** A step of sockets or of a program. */
         TASK;

@@ -19,6 +19,7 @@ import dsim.sim.queue.EventQueue;
 import dsim.sim.socket.HostPlan;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
+import dsim.sim.tcp.Patience;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -76,13 +77,9 @@ public final class Simulation {
                 ImmutableMap.copyOf(plan.roles),
                 StreamKey.of(seed, "faults"),
                 plan.faults);
-        streams = new StreamRouter(scheduler, nodes, network, plan.tcp, faults, ids, encoder, trace);
-        sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, faults, trace, plan.sinks);
-        if (plan.programs.isEmpty()) {
-            addNodes(plan, ids);
-        } else {
-            addNodesOnSockets(plan, ids);
-        }
+        streams = new StreamRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, ids, encoder, trace);
+        sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, trace, plan.sinks);
+        addNodes(plan, ids);
         plan.storages.forEach((address, storage) -> storages.add(nodes.get(address).index, nodes.size(), storage));
         for (ActionPlan action : plan.actions) {
             int index = nodes.get(action.node).index;
@@ -93,35 +90,32 @@ public final class Simulation {
     private void addNodes(Builder plan, MessageIds ids) {
         StreamKey random = StreamKey.of(plan.seed, "node");
         StreamKey messages = StreamKey.of(plan.seed, "messages");
-        SimNode.Services onDatagrams =
-                new SimNode.Services(scheduler, timers, faults.applyTo(datagrams), storages, ids, trace, random);
-        SimNode.Services onStreams =
-                new SimNode.Services(scheduler, timers, faults.applyTo(streams), storages, ids, trace, random);
+        boolean hasPrograms = !plan.programs.isEmpty();
+        Function<Router, SimNode.Services> with =
+                router -> new SimNode.Services(scheduler, timers, router, storages, ids, trace, random);
+        Function<Router, SimNode.Services> ofActors = direct -> with.apply(
+                hasPrograms ? new MixedRouter(faults.applyTo(direct), streams, sockets) : faults.applyTo(direct));
+        SimNode.Services onDatagrams = ofActors.apply(datagrams);
+        SimNode.Services onStreams = ofActors.apply(streams);
         for (int index = 0; index < nodes.size(); index++) {
+            Address address = nodes.address(index);
             SimNode.Plan node = plan.nodes.get(index);
-            Address address = nodes.address(index);
-            boolean isStream = node.transport().kind() == Transport.Kind.STREAM;
-            nodes.set(
-                    index,
-                    new SimNode(index, address, node, messages.at(address.key()), isStream ? onStreams : onDatagrams));
-            scheduler.add(node.startNanos(), EventSlots.Kind.START, index, index, nodes.get(index), address.key());
-        }
-    }
-
-    private void addNodesOnSockets(Builder plan, MessageIds ids) {
-        StreamKey random = StreamKey.of(plan.seed, "node");
-        StreamKey messages = StreamKey.of(plan.seed, "messages");
-        SimNode.Services services = new SimNode.Services(scheduler, timers, sockets, storages, ids, trace, random);
-        for (int index = 0; index < nodes.size(); index++) {
-            Address address = nodes.address(index);
-            SimNode.Plan node = sockets.attach(
-                    plan.nodes.get(index),
-                    Objects.requireNonNull(plan.hosts.get(address), "beside programs, every node needs a host"),
-                    Optional.ofNullable(plan.programs.get(address)),
-                    new Rng(StreamKey.of(plan.seed, "ports").with(address.key())));
+            SimNode.Services services = node.transport().kind() == Transport.Kind.STREAM ? onStreams : onDatagrams;
+            EventSlots.Kind start = EventSlots.Kind.START;
+            long order = address.key();
+            if (hasPrograms) {
+                HostPlan host =
+                        Objects.requireNonNull(plan.hosts.get(address), "beside programs, every node needs a host");
+                Rng ports = new Rng(StreamKey.of(plan.seed, "ports").with(address.key()));
+                node = sockets.attach(node, host, Optional.ofNullable(plan.programs.get(address)), ports);
+                if (host.hasOnlySockets()) {
+                    services = with.apply(sockets);
+                    start = EventSlots.Kind.LAUNCH;
+                    order = (long) index - nodes.size(); // before the faults of this instant
+                }
+            }
             nodes.set(index, new SimNode(index, address, node, messages.at(address.key()), services));
-            long beforeFaults = (long) index - nodes.size();
-            scheduler.add(node.startNanos(), EventSlots.Kind.LAUNCH, index, index, nodes.get(index), beforeFaults);
+            scheduler.add(node.startNanos(), start, index, index, nodes.get(index), order);
         }
     }
 
@@ -175,7 +169,7 @@ public final class Simulation {
         switch (EventSlots.kind(header)) {
             case DELIVER -> throw new AssertionError("unexpected DELIVER event");
             case SEGMENT -> streams.onEvent(subject);
-            case START, LAUNCH -> node.start();
+            case START, LAUNCH -> sockets.launch(node);
             case TASK -> ((Runnable) subject).run();
             case ACTION -> act(node, subject);
             case STORED -> storages.deliver(node, subject);
@@ -242,6 +236,7 @@ public final class Simulation {
         private TieBreaking ties = TieBreaking.KEYED;
         private Encoding encoding = Encoding.WHERE_TRANSPORTS_DIFFER;
         private TcpModel tcp = TcpModel.RENO;
+        private Patience patience = Patience.LINUX;
 
         private Builder(Seed seed) {
             this.seed = seed;
@@ -344,6 +339,12 @@ public final class Simulation {
         /** Sets how connections use the network. Default: {@link TcpModel#RENO}. */
         public Builder tcp(TcpModel tcp) {
             this.tcp = tcp;
+            return this;
+        }
+
+        /** Sets how long a connection is tried while nothing gets through. Default: 127 s while connecting, and then 924 s. */
+        public Builder tcpTimeout(Duration timeout) {
+            this.patience = new Patience(timeout.toNanos(), timeout.toNanos());
             return this;
         }
 

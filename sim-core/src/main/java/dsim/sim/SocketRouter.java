@@ -1,5 +1,7 @@
 package dsim.sim;
 
+import com.google.common.collect.BiMap;
+import com.google.common.collect.HashBiMap;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
@@ -17,11 +19,13 @@ import dsim.sim.socket.Machine;
 import dsim.sim.socket.Packet;
 import dsim.sim.socket.PacketSink;
 import dsim.sim.socket.Program;
+import dsim.sim.tcp.Patience;
 import dsim.trace.MessageIdentity;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,13 +34,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Carries all messages of a run that has programs: actors and programs meet on the sockets of {@link dsim.sim.socket}. */
+/** Carries the messages of programs, and of the actors that they meet on the sockets of {@link dsim.sim.socket}. */
 final class SocketRouter implements Router, Kernel {
 
     private final Scheduler scheduler;
     private final NodeTable nodes;
     private final Network network;
     private final TcpModel tcp;
+    private final Patience patience;
     private final FaultInjector faults;
     private final TraceDispatcher trace;
     private final ImmutableList<PacketSink> packetSinks;
@@ -50,11 +55,21 @@ final class SocketRouter implements Router, Kernel {
     private final Map<Integer, ProgramDriver> programs = new TreeMap<>();
     private final Map<Integer, ActorSockets> actors = new TreeMap<>();
 
+    private record Member(HostPlan reach, boolean isProgram, long startNanos) {}
+
+    private final List<Member> members = new ArrayList<>();
+    private final BitSet launched = new BitSet();
+    private final BiMap<Address, Address> forPrograms = HashBiMap.create();
+
+    /** Whether an actor may have learnt the address of a socket. */
+    private boolean areSocketsKnown;
+
     SocketRouter(
             Scheduler scheduler,
             NodeTable nodes,
             Network network,
             TcpModel tcp,
+            Patience patience,
             FaultInjector faults,
             TraceDispatcher trace,
             List<TraceSink> sinks) {
@@ -62,6 +77,7 @@ final class SocketRouter implements Router, Kernel {
         this.nodes = nodes;
         this.network = network;
         this.tcp = tcp;
+        this.patience = patience;
         this.faults = faults;
         this.trace = trace;
         this.packetSinks = sinks.stream()
@@ -79,6 +95,10 @@ final class SocketRouter implements Router, Kernel {
     SimNode.Plan attach(SimNode.Plan plan, HostPlan reach, Optional<Function<Machine, Program>> program, Rng ports) {
         int index = hosts.size();
         hosts.add(all.add(nodes.address(index), reach.names(), ports));
+        members.add(new Member(reach, program.isPresent(), plan.startNanos()));
+        if (!reach.hasOnlySockets() && reach.self().equals(plan.address())) {
+            forPrograms.forcePut(plan.address(), HostPlan.socket(reach.names(), reach.port()));
+        }
         ActorFactory<Object, Object> factory = context -> program.isPresent()
                 ? startProgram(nodes.get(index), program.get())
                 : startActor(nodes.get(index), reach, plan.actorFactory());
@@ -92,11 +112,51 @@ final class SocketRouter implements Router, Kernel {
     }
 
     private Actor<Object, Object> startActor(SimNode node, HostPlan reach, ActorFactory<Object, Object> factory) {
-        ActorSockets sockets = new ActorSockets(hosts.get(node.index), node.transport(), reach.self(), node);
-        sockets.listen(reach.port());
-        actors.put(node.index, sockets);
+        openSockets(node, reach);
         node.advertise(reach.self());
         return factory.create(node);
+    }
+
+    private void openSockets(SimNode node, HostPlan reach) {
+        if (!actors.containsKey(node.index)) {
+            actors.put(
+                    node.index,
+                    new ActorSockets(hosts.get(node.index), node.transport(), reach.self(), forPrograms, node));
+            socketsOf(node).listen(reach.port());
+        }
+    }
+
+    /**
+     * Starts a node for the first time. Actors of one instant start in a random order, but programs rely on that of the nodes, as
+     * in terminals that are opened one by one. So the programs before this node start now, and the actors before it bind their ports.
+     */
+    void launch(SimNode node) {
+        for (int i = 0; i <= node.index && i < members.size(); i++) {
+            Member member = members.get(i);
+            if (member.startNanos == now() && !launched.get(i)) {
+                launched.set(i);
+                if (member.isProgram) {
+                    nodes.get(i).start();
+                } else {
+                    openSockets(nodes.get(i), member.reach);
+                }
+            }
+        }
+        if (members.isEmpty() || !members.get(node.index).isProgram) {
+            node.start();
+        }
+    }
+
+    /** Shows the sinks the bytes of a message that passes no socket. */
+    void announce(SimNode from, Object message) {
+        packetSinks.forEach(sink -> sink.beforeSend(() -> socketsOf(from).firstFrame(message)));
+    }
+
+    /** Whether a message of an actor needs sockets. While no actor knows one, an address that no node has is just wrong. */
+    boolean carries(SimNode from, Address to) {
+        areSocketsKnown |= !from.self().equals(from.address);
+        int receiver = nodes.indexOf(to);
+        return receiver < 0 ? areSocketsKnown : members.get(receiver).isProgram;
     }
 
     /** The programs that are up. */
@@ -162,6 +222,11 @@ final class SocketRouter implements Router, Kernel {
     }
 
     @Override
+    public Patience patience() {
+        return patience;
+    }
+
+    @Override
     public Optional<Consumer<Runnable>> postponeFaults() {
         return faults.postpone();
     }
@@ -174,7 +239,7 @@ final class SocketRouter implements Router, Kernel {
     @Override
     public void send(Packet packet, Runnable transmission) {
         faults.send(messages.next(packet.from(), packet.to(), packet.message()), () -> {
-            packetSinks.forEach(sink -> sink.beforeSend(packet));
+            packetSinks.forEach(sink -> sink.beforeSend(packet::bytes));
             trace(TraceEvent.Kind.SEND, packet, "");
             transmission.run();
         });
@@ -206,6 +271,7 @@ final class SocketRouter implements Router, Kernel {
         } else if (program != null) {
             program.onArrival();
         } else {
+            areSocketsKnown = true;
             hosts.get(node.index).poll().ifPresent(event -> socketsOf(node).onEvent(event));
         }
     }

@@ -11,6 +11,7 @@ import dsim.network.Network;
 import dsim.network.TcpModel;
 import dsim.sim.tcp.FirstWindow;
 import dsim.sim.tcp.Flow;
+import dsim.sim.tcp.Patience;
 import dsim.sim.tcp.Retransmission;
 import dsim.sim.tcp.Write;
 import dsim.trace.TraceDispatcher;
@@ -27,11 +28,10 @@ import java.util.function.Consumer;
  * delay; a partition leads to a timeout. A node that is down refuses connections, and a crash resets them.
  *
  * <p>Messages travel in a {@link Flow}. Handshakes, resets and the messages of a {@link FirstWindow} are single packets that are repeated after a timeout, and so is
- * everything in {@link TcpModel#SIMPLE}. The sender gives up when nothing has got through for 15 s.
+ * everything in {@link TcpModel#SIMPLE}.
  */
 final class StreamRouter implements Router {
 
-    private static final long GIVE_UP_NANOS = 15_000_000_000L;
     private static final int FIRST_EPHEMERAL_PORT = 49152;
     private static final int EPHEMERAL_PORTS = 65536 - FIRST_EPHEMERAL_PORT;
 
@@ -42,6 +42,7 @@ final class StreamRouter implements Router {
     private final NodeTable nodes;
     private final Network network;
     private final TcpModel tcp;
+    private final Patience patience;
     private final FaultInjector faults;
     private final MessageIds ids;
     private final MessageEncoder encoder;
@@ -55,6 +56,7 @@ final class StreamRouter implements Router {
             NodeTable nodes,
             Network network,
             TcpModel tcp,
+            Patience patience,
             FaultInjector faults,
             MessageIds ids,
             MessageEncoder encoder,
@@ -63,6 +65,7 @@ final class StreamRouter implements Router {
         this.nodes = nodes;
         this.network = network;
         this.tcp = tcp;
+        this.patience = patience;
         this.faults = faults;
         this.ids = ids;
         this.encoder = encoder;
@@ -91,6 +94,10 @@ final class StreamRouter implements Router {
         Segment data = new Segment(Segment.Type.DATA, endpoint, receiver, endpoint.sent++, payload, id, bytes);
         data.faults = ownFaults;
         transmitWhenOpen(data);
+    }
+
+    boolean isConnected(SimNode node, Address peer) {
+        return endpoints.of(node).containsKey(peer);
     }
 
     private int indexOfPeer(StreamEndpoint endpoint) {
@@ -188,9 +195,12 @@ final class StreamRouter implements Router {
     }
 
     private void retransmitOrGiveUp(Segment segment, long now) {
-        if (now - segment.firstSentAt < GIVE_UP_NANOS) {
-            long timeout = Retransmission.timeoutNanos(tcp, segment.transmissions);
-            schedule(now + timeout, segment.to, segment, (Runnable) () -> transmit(segment));
+        long giveUpAt =
+                segment.firstSentAt + (segment.type.isInOrder() ? patience.sendNanos() : patience.connectNanos());
+        if (now < giveUpAt) {
+            long next = now + Retransmission.timeoutNanos(tcp, segment.transmissions);
+            schedule(tcp == TcpModel.SIMPLE ? next : Math.min(next, giveUpAt), segment.to, segment, (Runnable)
+                    () -> transmit(segment));
             return;
         }
         abandon(segment, DisconnectReason.TIMED_OUT);
@@ -243,7 +253,7 @@ final class StreamRouter implements Router {
 
         @Override
         public long patienceNanos() {
-            return GIVE_UP_NANOS;
+            return patience.sendNanos();
         }
 
         @Override

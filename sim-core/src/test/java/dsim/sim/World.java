@@ -91,6 +91,7 @@ final class World {
 
     Simulation build(long seed) {
         Simulation.Builder plan = Simulation.with(Seed.of(seed))
+                .tcpTimeout(Duration.ofSeconds(15))
                 .network(key -> Network.builder(addresses.size(), link).build(key))
                 .sink(this::write);
         for (int i = 0; i < addresses.size(); i++) {

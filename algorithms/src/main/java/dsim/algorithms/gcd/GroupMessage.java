@@ -2,12 +2,16 @@ package dsim.algorithms.gcd;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.pickle.Pickled;
 import dsim.algorithms.pickle.PythonText;
+import dsim.codec.Addressed;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** What is said in a group with a GCD, in whatever dialect. */
 public sealed interface GroupMessage {
@@ -26,14 +30,29 @@ public sealed interface GroupMessage {
     record ListRequest() implements GroupMessage {}
 
     /** Registers a member at a GCD (lab 2). */
-    record Join(ProcessId id, Address listener) implements GroupMessage {}
+    record Join(ProcessId id, Address listener) implements GroupMessage, Addressed<GroupMessage> {
+        @Override
+        public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
+            return new Join(id, replacement.apply(listener));
+        }
+    }
 
     /** A request that a GCD or a member refuses; the codec has determined the answer. */
     record InvalidRequest(Reply answer) implements GroupMessage {}
 
-    record Addresses(ImmutableList<Address> members) implements GroupMessage {}
+    record Addresses(ImmutableList<Address> members) implements GroupMessage, Addressed<GroupMessage> {
+        @Override
+        public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
+            return new Addresses(ImmutableList.copyOf(Lists.transform(members, replacement::apply)));
+        }
+    }
 
-    record Members(ImmutableMap<ProcessId, Address> members) implements GroupMessage {}
+    record Members(ImmutableMap<ProcessId, Address> members) implements GroupMessage, Addressed<GroupMessage> {
+        @Override
+        public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
+            return new Members(replaced(members, replacement));
+        }
+    }
 
     /**
      * Any other answer, as Python prints it.
@@ -67,7 +86,11 @@ public sealed interface GroupMessage {
             Optional<ProcessId> to,
             ImmutableMap<ProcessId, Address> members,
             Optional<Asking> shape)
-            implements GroupMessage {
+            implements GroupMessage, Addressed<GroupMessage> {
+        @Override
+        public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
+            return new Election(from, to, replaced(members, replacement), shape);
+        }
 
         /** Whether the sender expects the answer on a new connection to its listener. */
         boolean callsBack() {
@@ -82,7 +105,12 @@ public sealed interface GroupMessage {
      * @param shape of the message; empty: that of the sender's format
      */
     record Ok(Optional<ProcessId> from, ImmutableMap<ProcessId, Address> members, Optional<Answering> shape)
-            implements GroupMessage {}
+            implements GroupMessage, Addressed<GroupMessage> {
+        @Override
+        public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
+            return new Ok(from, replaced(members, replacement), shape);
+        }
+    }
 
     /**
      * Announces the new leader to all others.
@@ -97,11 +125,21 @@ public sealed interface GroupMessage {
             Optional<ProcessId> to,
             ImmutableMap<ProcessId, Address> members,
             Optional<Announcing> shape)
-            implements GroupMessage {}
+            implements GroupMessage, Addressed<GroupMessage> {
+        @Override
+        public GroupMessage withAddresses(UnaryOperator<Address> replacement) {
+            return new Coordinator(leader, to, replaced(members, replacement), shape);
+        }
+    }
 
     /** Asks the leader, or a member above a leader, whether it leads. */
     record Probe() implements GroupMessage {}
 
     /** Answers a probe. Only a leader sends it. */
     record ProbeAnswer() implements GroupMessage {}
+
+    private static ImmutableMap<ProcessId, Address> replaced(
+            ImmutableMap<ProcessId, Address> members, UnaryOperator<Address> replacement) {
+        return ImmutableMap.copyOf(Maps.transformValues(members, replacement::apply));
+    }
 }

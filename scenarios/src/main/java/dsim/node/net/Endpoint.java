@@ -22,6 +22,9 @@ public abstract class Endpoint extends Descriptor {
 
     private static int lastNumber;
 
+    /** Whether the buffer of datagrams can fill, and options that are not simulated get a warning. */
+    static boolean isEdition4;
+
     final Map<SocketOption<?>, Object> options = new HashMap<>();
 
     /** 0 until it is bound. */
@@ -47,6 +50,10 @@ public abstract class Endpoint extends Descriptor {
 
     /** Applies an event of dsim: its name, the number of this socket, and further words. */
     abstract void on(String[] event);
+
+    public static void startEdition4() {
+        isEdition4 = true;
+    }
 
     public static void onEvent(String[] event) {
         Endpoint target = BOUND.get(Integer.valueOf(event[1]));
@@ -118,7 +125,13 @@ public abstract class Endpoint extends Descriptor {
     }
 
     /** Called when the socket has been bound, or an option has changed. */
-    void onBuffersChanged() {}
+    final void onBuffersChanged() {
+        Object send = options.getOrDefault(StandardSocketOptions.SO_SNDBUF, 0);
+        Object receive = options.getOrDefault(StandardSocketOptions.SO_RCVBUF, 0);
+        if (number != 0 && !(send.equals(0) && receive.equals(0)) && (isEdition4 || this instanceof TcpSocket)) {
+            Channel.send("buffers", number, send, receive);
+        }
+    }
 
     final boolean isOn(SocketOption<Boolean> option) {
         return options.getOrDefault(option, false).equals(true);

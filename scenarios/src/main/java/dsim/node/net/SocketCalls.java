@@ -128,6 +128,7 @@ public final class SocketCalls {
         }
         Endpoint endpoint = Descriptor.of(socket, Endpoint.class);
         endpoint.options.put(option, value);
+        SocketOptions.onSet(option, value);
         if (isSize) {
             endpoint.onBuffersChanged();
         }

@@ -73,15 +73,6 @@ final class TcpSocket extends Endpoint implements Waits.RemoteCall {
     }
 
     @Override
-    void onBuffersChanged() {
-        Object send = options.getOrDefault(StandardSocketOptions.SO_SNDBUF, 0);
-        Object receive = options.getOrDefault(StandardSocketOptions.SO_RCVBUF, 0);
-        if (number != 0 && !(send.equals(0) && receive.equals(0))) {
-            Channel.send("buffers", number, send, receive);
-        }
-    }
-
-    @Override
     boolean isReadable() {
         return !received.isEmpty() || !backlog.isEmpty() || hasEof || !failure.isEmpty();
     }

@@ -45,7 +45,16 @@ final class UdpSocket extends Endpoint {
             InetSocketAddress from = address(event[2], event[3]);
             if (takes(from, Names.parse(event[4]))) {
                 received.add(new Datagram(ByteBuffer.wrap(Channel.decode(event[5])), from));
+            } else {
+                release(event[5].length() / 2);
             }
+        }
+    }
+
+    /** Makes room in the receive buffer. */
+    private void release(int datagramBytes) {
+        if (isEdition4) {
+            Channel.send("consumed", number, datagramBytes);
         }
     }
 
@@ -79,6 +88,7 @@ final class UdpSocket extends Endpoint {
     /** The next datagram of a socket that is readable. */
     Datagram take() throws PortUnreachableException {
         throwIfRefused();
+        release(available());
         return received.remove();
     }
 

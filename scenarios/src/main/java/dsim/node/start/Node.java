@@ -54,6 +54,7 @@ public final class Node {
         Clock.start(setup.number("started"));
         if (setup.number("edition") >= 4) {
             StuckThreads.start();
+            Endpoint.startEdition4();
         }
         if (setup.isTrue("preemptive")) {
             Switches.start(setup.number("seed"), setup.list("switches"));

@@ -123,8 +123,9 @@ final class NetworkFormat {
                     Parameters.of(RATE, QUEUE, FAIR),
                     v -> Bandwidth.of(v.get(RATE)).withQueue(v.get(QUEUE)).withFair(v.get(FAIR))));
 
-    private static final Scalar<Link> LINK =
-            ValueTypes.oneOf(ImmutableMap.of("lan", Link.lan(), "wan", Link.wan(), "lossy", Link.lossy()));
+    private static final ImmutableMap<String, Link> PRESETS =
+            ImmutableMap.of("lan", Link.lan(), "wan", Link.wan(), "lossy", Link.lossy());
+    private static final Scalar<Link> LINK = ValueTypes.oneOf(PRESETS);
 
     private static final Parameter<Link> BASE =
             Parameter.of("preset", LINK, "lan", "defaults of the other keys: lan, wan or lossy");
@@ -170,17 +171,37 @@ final class NetworkFormat {
             "message",
             "pair: draw one latency for each pair of nodes");
 
-    static final ValueType<NetworkPlan> NETWORK = RecordType.of(
-            "a mapping such as {latency: 5ms}",
-            Parameters.of(BASE).and(CHANGES).and(ImmutableList.of(PER_PAIR, LINKS, CODEC, TCP)),
-            v -> new NetworkPlan(
-                    change(v, Optional.empty()).of(v.get(BASE)),
-                    v.get(LINKS),
-                    v.get(CODEC),
-                    v.get(TCP),
-                    v.get(PER_PAIR)));
+    private static final Parameter<Optional<Duration>> TCP_TIMEOUT = Parameter.of(
+            "tcp-timeout",
+            ValueTypes.maybe(ValueTypes.atMost(ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), "1000h")),
+            "when a connection gives up (default: 127s to connect, then 924s)");
+
+    private static final String NAME = "a preset such as wan, or a mapping such as {latency: 5ms}";
+
+    static final ValueType<NetworkPlan> NETWORK = new UnionType<>(
+            LINK.map(NAME, link -> new NetworkPlan(link, ImmutableList.of(), Encoding.WHERE_TRANSPORTS_DIFFER)),
+            RecordType.of(
+                    NAME,
+                    Parameters.of(BASE).and(CHANGES).and(ImmutableList.of(PER_PAIR, LINKS, CODEC, TCP, TCP_TIMEOUT)),
+                    v -> new NetworkPlan(
+                            change(v, Optional.empty()).of(v.get(BASE)),
+                            v.get(LINKS),
+                            v.get(CODEC),
+                            v.get(TCP),
+                            v.get(PER_PAIR),
+                            v.get(TCP_TIMEOUT))));
 
     private NetworkFormat() {}
+
+    /** Rewrites {@code network: wan} as {@code network: {preset: wan}}, so that other keys can be added to it. */
+    static void expandPreset(Tree.Mapping scenario) {
+        String key = "network";
+        if (scenario.text(key).filter(PRESETS::containsKey).isPresent()) {
+            Tree.Mapping network = new Tree.Mapping(scenario.valuePlace(key));
+            network.put(BASE.name(), network.place(), scenario.value(key).orElseThrow());
+            scenario.put(key, scenario.keyPlace(key), network);
+        }
+    }
 
     private static Parameter<String> dist(String word) {
         return Parameter.of("dist", ValueTypes.oneOf(ImmutableMap.of(word, word)), "the distribution");

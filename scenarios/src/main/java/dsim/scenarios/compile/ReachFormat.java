@@ -5,7 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.scenarios.compile.GroupFormat.ResolvedGroup;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Reach;
 import dsim.scenarios.program.Template;
 import dsim.scenarios.schema.Parameter;
@@ -25,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The keys {@code host} and {@code port} of a group: the addresses that programs have built in. */
 final class ReachFormat {
@@ -84,6 +89,53 @@ final class ReachFormat {
                 && params.value(ANY_HOST.name()).isEmpty()) {
             ANY_HOST.read(params, scope);
         }
+    }
+
+    /** The group, with the note whether it names a program or a server for local members, or a program asks for its port. */
+    static Group withPartners(ResolvedGroup resolved, List<ResolvedGroup> all) {
+        Group group = resolved.group();
+        Set<String> named =
+                params(resolved).values().stream().flatMap(ReachFormat::texts).collect(Collectors.toSet());
+        boolean hasPartners = all.stream().anyMatch(other -> {
+            boolean isProgram = ProgramFormat.isProgram(other.group().algorithm());
+            boolean isNamed = named.contains(other.group().name())
+                    || other.group().addresses().stream().anyMatch(node -> named.contains(node.host()));
+            return isProgram
+                    ? isNamed || texts(other.mapping()).anyMatch(text -> asksForPort(text, group))
+                    : isNamed
+                            && params(other).get("hosts") instanceof Tree.Leaf hosts
+                            && hosts.text().equals("local");
+        });
+        return new Group(
+                group.name(),
+                group.program(),
+                group.count(),
+                group.without(),
+                group.identity(),
+                group.start(),
+                group.clock(),
+                group.up(),
+                group.down(),
+                new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
+    }
+
+    private static boolean asksForPort(String text, Group group) {
+        return group.addresses().stream().anyMatch(node -> text.contains("{port:" + node.host() + "}"));
+    }
+
+    private static Map<String, Tree> params(ResolvedGroup group) {
+        return group.mapping().value("params").orElse(null) instanceof Tree.Mapping params
+                ? Maps.transformValues(params.entries(), Tree.Mapping.Entry::value)
+                : ImmutableMap.of();
+    }
+
+    private static Stream<String> texts(Tree tree) {
+        if (tree instanceof Tree.Mapping mapping) {
+            return mapping.entries().values().stream().flatMap(entry -> texts(entry.value()));
+        }
+        return tree instanceof Tree.Listing list
+                ? list.items().stream().flatMap(ReachFormat::texts)
+                : Stream.of(((Tree.Leaf) tree).text());
     }
 
     private static void expand(

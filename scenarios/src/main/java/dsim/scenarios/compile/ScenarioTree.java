@@ -73,7 +73,9 @@ final class ScenarioTree {
         }
         Optional<Tree> use = mapping.value(ScenarioFormat.USE);
         mapping.remove(ScenarioFormat.USE);
-        return use.isPresent() ? united(mapping, use.get(), file, users) : Optional.of(mapping);
+        Optional<Tree.Mapping> whole = use.isPresent() ? united(mapping, use.get(), file, users) : Optional.of(mapping);
+        whole.ifPresent(NetworkFormat::expandPreset);
+        return whole;
     }
 
     /** The content of a file, merged over that of the included file. */
@@ -153,6 +155,18 @@ final class ScenarioTree {
             diagnostics.problem(place, "'use' is allowed in files only");
         } else {
             put(steps.get(), origin, pathAndValue.substring(equals + 1), scenario);
+            NetworkFormat.expandPreset(scenario);
+            keepOneEnd(path, scenario);
+        }
+    }
+
+    /** A run ends {@code at} a time or {@code when} it is quiescent, so an override of one replaces the other. */
+    private static void keepOneEnd(String path, Tree.Mapping scenario) {
+        if (scenario.value("stop").orElse(null) instanceof Tree.Mapping stop
+                && stop.value("at").isPresent()
+                && stop.value("when").isPresent()
+                && (path.equals("stop.at") || path.equals("stop.when"))) {
+            stop.remove(path.equals("stop.at") ? "when" : "at");
         }
     }
 

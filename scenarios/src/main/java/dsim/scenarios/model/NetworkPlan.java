@@ -5,6 +5,8 @@ import dsim.actor.Address;
 import dsim.network.Link;
 import dsim.network.TcpModel;
 import dsim.sim.Encoding;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The network between the nodes.
@@ -14,9 +16,21 @@ import dsim.sim.Encoding;
  * @param bytes whether messages are encoded as bytes
  * @param tcp how connections use the network
  * @param isLatencyPerPair whether latencies are drawn once for each pair of nodes, and not for each message
+ * @param tcpTimeout how long a connection is tried while nothing gets through; empty: as on Linux
  */
 public record NetworkPlan(
-        Link base, ImmutableList<LinkRule> rules, Encoding bytes, TcpModel tcp, boolean isLatencyPerPair) {
+        Link base,
+        ImmutableList<LinkRule> rules,
+        Encoding bytes,
+        TcpModel tcp,
+        boolean isLatencyPerPair,
+        Optional<Duration> tcpTimeout) {
+
+    /** A network whose connections give up as those of Linux do. */
+    public NetworkPlan(
+            Link base, ImmutableList<LinkRule> rules, Encoding bytes, TcpModel tcp, boolean isLatencyPerPair) {
+        this(base, rules, bytes, tcp, isLatencyPerPair, Optional.empty());
+    }
 
     /** A network with the default TCP, and a latency for each message. */
     public NetworkPlan(Link base, ImmutableList<LinkRule> rules, Encoding bytes) {

@@ -9,9 +9,16 @@ import dsim.actor.Address;
  *
  * @param hosts the host names and IPv4 addresses of each node
  * @param ports where each actor listens, if the scenario says so
+ * @param hasPartners whether the scenario connects the group with programs in another way
  */
-public record Reach(ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports) {
+public record Reach(
+        ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports, boolean hasPartners) {
 
     /** By their names, and on the default port of their algorithm. */
     public static final Reach DEFAULT = new Reach(ImmutableListMultimap.of(), ImmutableMap.of());
+
+    /** With only these hosts and ports. */
+    public Reach(ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports) {
+        this(hosts, ports, false);
+    }
 }

@@ -8,9 +8,10 @@ import dsim.actor.Address;
 import dsim.random.Seed;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Reach;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.sim.socket.HostPlan;
-import dsim.sim.socket.Ipv4;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -41,15 +42,18 @@ final class HostPlans {
                     .forEach((node, port) ->
                             taken.add(new Port(group.reach().hosts().get(node), port)));
         }
+        boolean isEarlierEdition = scenario.groups().stream()
+                .anyMatch(group -> group.program().config() instanceof ProgramSettings settings
+                        && !settings.edition().isAtLeast(ProgramSettings.Edition.FOURTH));
         ImmutableMap.Builder<Address, HostPlan> plans = ImmutableMap.builder();
         for (Group group : scenario.groups()) {
-            group.addresses().forEach(node -> plans.put(node, plan(group, node, taken)));
+            group.addresses().forEach(node -> plans.put(node, plan(group, node, taken, isEarlierEdition)));
         }
         return plans.buildOrThrow();
     }
 
-    /** An actor that speaks the dialect of other programs gives them an address as it would live. */
-    private static HostPlan plan(Group group, Address node, Set<Port> taken) {
+    /** An actor in the dialect of programs has the address of its socket, if the scenario connects it with them. */
+    private static HostPlan plan(Group group, Address node, Set<Port> taken, boolean isEarlierEdition) {
         ImmutableList<String> names = group.reach().hosts().get(node);
         int port = group.reach().ports().getOrDefault(node, 0);
         if (port == 0) {
@@ -58,8 +62,10 @@ final class HostPlans {
                 port = FIRST_SPARE + Math.floorMod(spare, SPARE);
             }
         }
-        Address live = Address.of(names.isEmpty() ? Ipv4.LOOPBACK : names.get(0), port);
-        return new HostPlan(names, port, group.program().transport().carriesSender() ? node : live);
+        boolean hasOnlySockets = isEarlierEdition || group.program().config() instanceof ProgramSettings;
+        boolean isKnownBySocket = (hasOnlySockets || !group.reach().equals(Reach.DEFAULT))
+                && !group.program().transport().carriesSender();
+        return new HostPlan(names, port, isKnownBySocket ? HostPlan.socket(names, port) : node, hasOnlySockets);
     }
 
     /** The port of {@code dsim serve}, or 0. */

@@ -51,6 +51,7 @@ public final class ScenarioRun {
                 .ties(scenario.ties())
                 .tcp(scenario.network().tcp())
                 .encoding(scenario.network().bytes());
+        scenario.network().tcpTimeout().ifPresent(plan::tcpTimeout);
         ImmutableMap<Address, HostPlan> hosts = HostPlans.of(scenario);
         hosts.forEach(plan::host);
         scenario.groups().forEach(group -> join(table, hosts, group, group.program()));

@@ -22,6 +22,9 @@ public record Correction(String owner, Revision revision) {
 
     private static final Revision TCP = new Revision(4, "TCP takes as long as on Linux", ImmutableSet.of());
 
+    private static final Revision TCP_TIMEOUT =
+            new Revision(7, "connections of actors give up as late as on Linux", ImmutableSet.of());
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -40,7 +43,8 @@ public record Correction(String owner, Revision revision) {
             new Revision(
                     6,
                     "a check that judged nothing, or left out a running node, is vacuous",
-                    ImmutableSet.of(Results.CHECKS)));
+                    ImmutableSet.of(Results.CHECKS)),
+            TCP_TIMEOUT);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -57,14 +61,21 @@ public record Correction(String owner, Revision revision) {
                 .flatMap(owner -> owner.getValue().stream().map(revision -> new Correction(owner.getKey(), revision)))
                 .filter(each -> each.revision.number() > stored.getOrDefault(each.owner, Revision.FIRST))
                 .filter(each -> !each.revision.equals(TCP) || usesReno(scenario))
+                .filter(each -> !each.revision.equals(TCP_TIMEOUT) || hadOtherTimeout(scenario))
                 .collect(ImmutableList.toImmutableList());
     }
 
     private static boolean usesReno(Scenario scenario) {
-        return scenario.network().tcp() == TcpModel.RENO
-                && (scenario.hasPrograms()
-                        || scenario.groups().stream()
-                                .anyMatch(group -> group.program().transport().kind() == Transport.Kind.STREAM));
+        return scenario.network().tcp() == TcpModel.RENO && (scenario.hasPrograms() || hasStreams(scenario));
+    }
+
+    private static boolean hadOtherTimeout(Scenario scenario) {
+        return scenario.network().tcpTimeout().isEmpty() && !scenario.hasPrograms() && hasStreams(scenario);
+    }
+
+    private static boolean hasStreams(Scenario scenario) {
+        return scenario.groups().stream()
+                .anyMatch(group -> group.program().transport().kind() == Transport.Kind.STREAM);
     }
 
     private static ImmutableMap<String, ImmutableList<Revision>> byOwner(Scenario scenario) {

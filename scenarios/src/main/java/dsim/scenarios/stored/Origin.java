@@ -103,7 +103,13 @@ public record Origin(
 
     /** The definition of a scenario in a file of this origin, as the current format has it. */
     public String definition(String stored) {
-        return DefinitionMigration.from(format, stored);
+        String definition = DefinitionMigration.from(format, stored);
+        return predatesTcpTimeout() ? DefinitionMigration.withEarlierTcpTimeout(definition) : definition;
+    }
+
+    /** Whether the file is of a release in which scenarios could not say when connections give up. */
+    public boolean predatesTcpTimeout() {
+        return new Build("0.5.0", "").isLaterThan(build);
     }
 
     /** Whether a line of an event log of this origin, and a current line, describe the same event. */

@@ -64,7 +64,7 @@ class ReleasedScenariosTest {
                     corrections.stream().anyMatch(each -> each.revision().changesEvents()),
                     name + " is in " + CORRECTED + ", but no revision changes its events");
             assertEquals(corrected, now.digest(), name + " differs from " + CORRECTED);
-            scenario = read(name, Overrides.none().withSet("network.tcp=simple"));
+            scenario = read(name, Overrides.none().withSet("network.tcp=simple").withSet("network.tcp-timeout=15s"));
             corrections = Correction.since(ImmutableMap.of(), scenario);
             if (corrections.stream().anyMatch(each -> each.revision().changesEvents())) {
                 return;

@@ -1,10 +1,12 @@
 package dsim.sim.socket;
 
+import com.google.common.collect.BiMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Bytes;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.DisconnectReason;
+import dsim.codec.Addressed;
 import dsim.codec.ByteSink;
 import dsim.codec.Codec;
 import dsim.codec.Decoded;
@@ -35,6 +37,7 @@ public final class ActorSockets {
     private final Host host;
     private final Transport<Object> transport;
     private final Address self;
+    private final BiMap<Address, Address> forPrograms;
     private final Receiver receiver;
     private final Map<Integer, Connection> bySocket = new LinkedHashMap<>();
     private final Map<Address, Connection> byPeer = new LinkedHashMap<>();
@@ -73,7 +76,18 @@ public final class ActorSockets {
         }
     }
 
-    public ActorSockets(Host host, Transport<Object> transport, Address self, Receiver receiver) {
+    /**
+     * The sockets of an actor.
+     *
+     * @param forPrograms the addresses by which programs know the actors that call each other by the addresses of their nodes
+     */
+    public ActorSockets(
+            Host host,
+            Transport<Object> transport,
+            Address self,
+            BiMap<Address, Address> forPrograms,
+            Receiver receiver) {
+        this.forPrograms = forPrograms;
         this.host = host;
         this.transport = transport;
         this.self = self;
@@ -133,10 +147,8 @@ public final class ActorSockets {
     }
 
     private Optional<ByteString> encode(Connection connection, Object message) {
-        ByteSink frame = new ByteSink();
         try {
-            connection.codec.encode(message, frame);
-            return Optional.of(ByteString.of(frame.toByteArray()));
+            return Optional.of(frame(connection.codec, message));
         } catch (OversizeException e) {
             Kernel kernel = host.all.kernel;
             Packet packet = new Packet(
@@ -144,6 +156,21 @@ public final class ActorSockets {
             kernel.send(packet, () -> kernel.drop(packet, DropReason.OVERSIZE));
             return Optional.empty();
         }
+    }
+
+    /** The bytes of a message that is the first of its connection; none if it is too large. */
+    public ByteString firstFrame(Object message) {
+        try {
+            return frame(transport.codec(self), message);
+        } catch (OversizeException e) {
+            return ByteString.empty();
+        }
+    }
+
+    private ByteString frame(Codec<Object> codec, Object message) {
+        ByteSink frame = new ByteSink();
+        codec.encode(translated(message, forPrograms), frame);
+        return ByteString.of(frame.toByteArray());
     }
 
     public void close(Address peer) {
@@ -226,7 +253,14 @@ public final class ActorSockets {
     }
 
     private void deliver(Connection connection, Decoded<Object> decoded) {
-        receiver.onMessage(decoded.from().orElse(connection.peer), decoded.message());
+        receiver.onMessage(
+                decoded.from().orElse(connection.peer), translated(decoded.message(), forPrograms.inverse()));
+    }
+
+    private static Object translated(Object message, Map<Address, Address> addresses) {
+        return message instanceof Addressed<?> addressed
+                ? addressed.withAddresses(address -> addresses.getOrDefault(address, address))
+                : message;
     }
 
     private void end(Connection connection, DisconnectReason reason) {

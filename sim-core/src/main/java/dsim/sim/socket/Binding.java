@@ -14,8 +14,11 @@ final class Binding {
     final Host.Family family;
     boolean isListening;
 
-    /** Those of its connections. */
+    /** Its own, or those of its connections. */
     SocketBuffers buffers = SocketBuffers.DEFAULT;
+
+    /** The memory of the datagrams that it has not read. */
+    private int usedBytes;
 
     Binding(Host host, int socket, Transport.Kind kind, Address local, Host.Reuse reuse, Host.Family family) {
         this.host = host;
@@ -24,6 +27,18 @@ final class Binding {
         this.local = local;
         this.reuse = reuse;
         this.family = family;
+    }
+
+    /** Takes room for a datagram, if there is enough. An empty buffer takes one of any size. */
+    boolean reserve(int datagramBytes) {
+        int needed = SocketBuffers.memoryOf(datagramBytes);
+        boolean fits = usedBytes == 0 || usedBytes + needed <= buffers.datagramBytes();
+        usedBytes += fits ? needed : 0;
+        return fits;
+    }
+
+    void release(int datagramBytes) {
+        usedBytes -= SocketBuffers.memoryOf(datagramBytes);
     }
 
     boolean isWildcard() {

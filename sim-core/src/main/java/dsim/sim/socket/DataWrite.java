@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * A write on a socket, and the pieces in which the peer gets it. Many programs rely on what loopback does: a write of up to 64 KiB
- * comes in one piece, unless the receive buffer is too small. A larger one comes as it arrives.
+ * comes in one piece, unless the receive buffer is too small or the line too slow. A larger one comes as it arrives.
  */
 final class DataWrite extends Write {
 
@@ -15,6 +15,9 @@ final class DataWrite extends Write {
 
     /** A piece collects the segments of this time, since each piece costs a step of the receiving process. */
     private static final long PIECE_NANOS = 10_000_000;
+
+    /** How long the first bytes of a smaller write wait for the others, so that a read does not time out while data arrives. */
+    private static final long HELD_NANOS = 100_000_000;
 
     private final Packet packet;
     private final Kernel kernel;
@@ -35,11 +38,16 @@ final class DataWrite extends Write {
     @Override
     protected void onPart(int arrivedBytes) {
         arrived = arrivedBytes;
+        boolean isLarge = packet.bytes().size() > WHOLE_BYTES_MAX;
         if (arrived - handedOver >= sender.receiveBufferOfPeer() / 2) {
             handOver(Optional.empty());
-        } else if (packet.bytes().size() > WHOLE_BYTES_MAX && !isCollecting) {
+        } else if ((isLarge || sender.peerReadsParts()) && !isCollecting) {
             isCollecting = true;
-            kernel.schedule(kernel.now() + PIECE_NANOS, packet.to(), packet.id() + arrived, this::onCollected);
+            kernel.schedule(
+                    kernel.now() + (isLarge ? PIECE_NANOS : HELD_NANOS),
+                    packet.to(),
+                    packet.id() + arrived,
+                    this::onCollected);
         }
     }
 

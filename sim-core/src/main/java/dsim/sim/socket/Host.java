@@ -65,6 +65,12 @@ public final class Host {
     /** The first address of each kind that the latest process has bound, in the order of binding. */
     private final Map<Transport.Kind, Address> firstBound = new LinkedHashMap<>();
 
+    /** Whether a write that arrives slowly is handed over in parts, however small it is. */
+    boolean readsParts;
+
+    /** Whether the receive buffers of datagrams can fill. */
+    boolean limitsDatagrams;
+
     private boolean hasEnded;
     private int accepted;
 
@@ -132,12 +138,18 @@ public final class Host {
         return Optional.ofNullable(firstBound.get(kind));
     }
 
-    /** Hints about the datagrams of all nodes that were sent to addresses without a socket, one sentence each. */
+    /** Hints about the datagrams of all nodes that no socket has taken, one sentence each. */
     public ImmutableList<String> strayDatagrams() {
         return all.strays.hints();
     }
 
     // ---- calls
+
+    /** Limits the buffers of datagrams, whose reads the caller then reports, and lets slow writes arrive in parts if it is asked to. */
+    public void receiveAsLinux(boolean inParts) {
+        limitsDatagrams = true;
+        readsParts = inParts;
+    }
 
     public boolean mayBind(String ip) {
         return has(ip) || ip.equals(Ipv4.ANY) || Ipv4.isLoopback(ip) || Ipv4.isGroup(ip);
@@ -232,8 +244,11 @@ public final class Host {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** So many more bytes of a connection were read, which makes room for the peer. */
+    /** So many more bytes of a connection were read, or a datagram of this size, which makes room for more. */
     public void onRead(int socket, int bytes) {
+        Optional.ofNullable(bindings.get(socket))
+                .filter(binding -> binding.kind == Transport.Kind.DATAGRAM)
+                .ifPresent(binding -> binding.release(bytes));
         Optional.ofNullable(connections.get(socket)).ifPresent(endpoint -> endpoint.onRead(bytes));
     }
 

@@ -8,6 +8,13 @@ import dsim.actor.Address;
  *
  * @param names host names and IPv4 addresses. Nodes with different ones can bind the same port
  * @param port where an actor listens; ignored for programs
- * @param self the address that an actor gives to others
+ * @param self the address that an actor gives to others: that of its node, or its {@link #socket}
+ * @param hasOnlySockets whether all its messages pass sockets: those of a program, and of an actor beside programs of editions 1 to 3
  */
-public record HostPlan(ImmutableList<String> names, int port, Address self) {}
+public record HostPlan(ImmutableList<String> names, int port, Address self, boolean hasOnlySockets) {
+
+    /** The address that an actor would have on a real machine. */
+    public static Address socket(ImmutableList<String> names, int port) {
+        return Address.of(names.isEmpty() ? Ipv4.LOOPBACK : names.get(0), port);
+    }
+}

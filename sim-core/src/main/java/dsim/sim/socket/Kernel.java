@@ -5,6 +5,7 @@ import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
 import dsim.network.Network;
 import dsim.network.TcpModel;
+import dsim.sim.tcp.Patience;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,6 +29,8 @@ public interface Kernel {
     Network network();
 
     TcpModel tcp();
+
+    Patience patience();
 
     /** Asks the network when the copies of a packet arrive. The result is valid until the next call. */
     DeliveryTimes route(Address from, Address to, long id, int bytes);

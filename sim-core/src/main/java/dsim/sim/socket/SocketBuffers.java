@@ -3,7 +3,7 @@ package dsim.sim.socket;
 import dsim.sim.tcp.Flow;
 
 /**
- * The sizes of the buffers of a TCP socket, by the rules of Linux.
+ * The sizes of the buffers of a socket, by the rules of Linux.
  *
  * @param sendOption the value of {@code SO_SNDBUF}; 0 if it is not set
  * @param receiveOption likewise of {@code SO_RCVBUF}
@@ -21,6 +21,30 @@ record SocketBuffers(int sendOption, int receiveOption) {
     private static final int OPTION_MAX = 4 << 20;
 
     private static final int SEND_BYTES_MIN = 4608;
+
+    /** {@code rmem_default}. */
+    private static final int DATAGRAM_BYTES = 212_992;
+
+    private static final int DATAGRAM_BYTES_MIN = 2304;
+
+    /** The receive buffer of a socket for datagrams. */
+    int datagramBytes() {
+        return receiveOption == 0 ? DATAGRAM_BYTES : Math.max(DATAGRAM_BYTES_MIN, doubled(receiveOption));
+    }
+
+    /**
+     * What a datagram takes of a receive buffer, as measured on the loopback interface of Linux: a block for the data, its headers and
+     * the kernel's notes, and a descriptor. Beyond 16 KiB, the data is in pages of its own.
+     */
+    static int memoryOf(int datagramBytes) {
+        int smallBlock = 576;
+        int descriptor = 256;
+        int needed = datagramBytes + 379;
+        if (needed > 16 << 10) {
+            return datagramBytes + smallBlock + descriptor;
+        }
+        return descriptor + (needed <= smallBlock ? smallBlock : Integer.highestOneBit(needed - 1) << 1);
+    }
 
     int sendBytes() {
         return sendOption == 0 ? Flow.SEND_BUFFER_BYTES : Math.max(SEND_BYTES_MIN, doubled(sendOption));

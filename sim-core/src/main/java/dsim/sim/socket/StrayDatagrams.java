@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the addresses to which datagrams were sent although no socket ever took one, and what the sender may have meant. */
+/** Finds the addresses to which datagrams were sent although no socket ever took one, and what the sender may have meant. Also counts those that a full buffer has dropped. */
 final class StrayDatagrams {
 
     private static final int REPORTED_MAX = 3;
@@ -24,6 +24,13 @@ final class StrayDatagrams {
 
     private final Map<Address, Stray> strays = new LinkedHashMap<>();
     private final Set<Address> reached = new HashSet<>();
+
+    /** By the name of the node and the port. */
+    private final Map<Address, Integer> overflows = new LinkedHashMap<>();
+
+    void onOverflow(Binding socket) {
+        overflows.merge(Address.of(socket.host.node.host(), socket.local.port()), 1, Integer::sum);
+    }
 
     void onBind(Binding binding) {
         if (binding.kind == Transport.Kind.DATAGRAM && binding.reuse != Host.Reuse.IMPLICIT) {
@@ -53,12 +60,20 @@ final class StrayDatagrams {
     }
 
     ImmutableList<String> hints() {
-        return strays.entrySet().stream()
+        ImmutableList.Builder<String> hints = ImmutableList.builder();
+        overflows.entrySet().stream()
+                .limit(REPORTED_MAX)
+                .map(each -> "the receive buffer of " + each.getKey() + " was full, and dropped "
+                        + Numbers.counted(each.getValue(), "datagram")
+                        + ": send more slowly, read sooner, or set SO_RCVBUF")
+                .forEach(hints::add);
+        strays.entrySet().stream()
                 .limit(REPORTED_MAX)
                 .map(each -> Numbers.counted(each.getValue().count, "datagram") + " to " + each.getKey()
                         + " reached no socket, the first from " + each.getValue().firstSender + ": "
                         + advice(each.getKey()))
-                .collect(ImmutableList.toImmutableList());
+                .forEach(hints::add);
+        return hints.build();
     }
 
     private String advice(Address to) {

@@ -26,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TcpEndpoint {
 
-    /** When Linux gives up, with the defaults of {@code tcp_syn_retries} and {@code tcp_retries2}. */
-    private static final long CONNECT_NANOS_MAX = 127_000_000_000L;
-
-    private static final long SEND_NANOS_MAX = 924_000_000_000L;
     private static final int HEADER_BYTES = 40;
     private static final Transport.Kind TCP = Transport.Kind.STREAM;
 
@@ -274,6 +270,10 @@ final class TcpEndpoint {
         return other.buffers.receiveBytes(other.readBytes);
     }
 
+    boolean peerReadsParts() {
+        return Objects.requireNonNull(peer).host.readsParts;
+    }
+
     // ---- segments
 
     Address peerNode() {
@@ -341,7 +341,7 @@ final class TcpEndpoint {
 
         @Override
         public long patienceNanos() {
-            return SEND_NANOS_MAX;
+            return kernel.patience().sendNanos();
         }
 
         @Override
@@ -377,7 +377,10 @@ final class TcpEndpoint {
         private final long id;
         private final Optional<Packet> data;
         private final Runnable arrival;
-        private final long giveUpAt = kernel.now() + (peer == null ? CONNECT_NANOS_MAX : SEND_NANOS_MAX);
+        private final long giveUpAt = kernel.now()
+                + (peer == null
+                        ? kernel.patience().connectNanos()
+                        : kernel.patience().sendNanos());
         private int transmissions;
 
         Segment(Address from, Address to, long id, Optional<Packet> data, Runnable arrival) {

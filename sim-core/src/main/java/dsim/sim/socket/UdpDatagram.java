@@ -72,8 +72,14 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
         if (socket.isPresent()) {
             receiver.all.strays.onUsed(to);
             receiver.all.strays.onUsed(sender.source(to));
-            receiver.post(
-                    new SocketEvent.Received(socket.get().socket, sender.source(to), to, bytes), Optional.of(packet));
+            if (receiver.limitsDatagrams && !socket.get().reserve(bytes.size())) {
+                receiver.all.strays.onOverflow(socket.get());
+                kernel().drop(packet, DropReason.QUEUE_FULL);
+            } else {
+                receiver.post(
+                        new SocketEvent.Received(socket.get().socket, sender.source(to), to, bytes),
+                        Optional.of(packet));
+            }
             return;
         }
         receiver.all.strays.onMissed(sender.host, to);

@@ -227,10 +227,9 @@ public final class Submissions {
     private Optional<String> otherScenario(RecordedRun run, String seed) {
         boolean isOtherEdition = console.algorithms().scenarios().has(expected)
                 && !run.record().plan().version().equals(BuildVersion.number());
-        boolean withTcp = !run.stored().predatesTcpModels();
-        Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition, withTcp);
+        Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition, run.stored());
         return wanted.map(tree -> TreeDifference.first(
-                        compared(run.reading(), !isOtherEdition, withTcp).orElseThrow(), tree))
+                        compared(run.reading(), !isOtherEdition, run.stored()).orElseThrow(), tree))
                 .orElse(Optional.of("the seed '" + seed + "' is invalid"))
                 .map(difference -> "another scenario: " + difference
                         + (isOtherEdition
@@ -240,7 +239,7 @@ public final class Submissions {
     }
 
     /** A scenario without what may differ between users and releases. */
-    private static Optional<Tree.Mapping> compared(ParseResult scenario, boolean withProse, boolean withTcp) {
+    private static Optional<Tree.Mapping> compared(ParseResult scenario, boolean withProse, StoredRecord stored) {
         return scenario.definition().flatMap(Submissions::tree).map(tree -> {
             if (!withProse) {
                 tree.remove("question");
@@ -249,8 +248,12 @@ public final class Submissions {
                         .flatMap(list -> ((Tree.Listing) list).items().stream())
                         .forEach(check -> ((Tree.Mapping) check).remove("says"));
             }
-            if (!withTcp && tree.value("network").orElseThrow() instanceof Tree.Mapping network) {
+            Tree.Mapping network = (Tree.Mapping) tree.value("network").orElseThrow();
+            if (stored.predatesTcpModels()) {
                 network.remove("tcp");
+            }
+            if (stored.origin().predatesTcpTimeout()) {
+                network.remove("tcp-timeout");
             }
             tree.mappingsIn("nodes").values().forEach(group -> group.remove("edition"));
             return ProgramPaths.withoutDirectories(tree);

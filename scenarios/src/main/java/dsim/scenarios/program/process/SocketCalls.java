@@ -51,6 +51,9 @@ final class SocketCalls {
         this.naming = run.naming(node);
         this.traffic = run.traffic();
         this.keepsMessages = node.config().edition().isAtLeast(ProgramSettings.Edition.THIRD);
+        if (node.config().edition().isAtLeast(ProgramSettings.Edition.FOURTH)) {
+            untracedHost.receiveAsLinux(node.config().reads() != ProgramSettings.Reads.WHOLE);
+        }
     }
 
     void report(SocketEvent event) {
@@ -139,7 +142,7 @@ final class SocketCalls {
         process.send(Math.max(0, room));
     }
 
-    /** The process has read bytes of a connection. Not traced. */
+    /** The process has read bytes of a connection, or a datagram. Not traced. */
     void onConsumed(List<String> words) {
         untracedHost.onRead(socket(words), Integer.parseInt(words.get(1)));
     }

@@ -10,7 +10,6 @@ import dsim.actor.ByteString;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.WatchRule;
-import dsim.sim.socket.Packet;
 import dsim.sim.socket.PacketSink;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +45,7 @@ final class Traffic implements PacketSink {
 
     private final Map<Payload, String> descriptions = new MapMaker().weakKeys().makeMap();
 
-    private ByteString sentLast = ByteString.empty();
+    private Supplier<ByteString> sentLast = ByteString::empty;
 
     Traffic(List<ProgramNode> nodes, boolean keepsAll) {
         this.keepsAll = keepsAll;
@@ -57,8 +57,8 @@ final class Traffic implements PacketSink {
     }
 
     @Override
-    public void beforeSend(Packet packet) {
-        sentLast = packet.bytes();
+    public void beforeSend(Supplier<ByteString> bytes) {
+        sentLast = bytes;
     }
 
     @Override
@@ -104,7 +104,7 @@ final class Traffic implements PacketSink {
                 (isSent ? event.peer() : event.node()).host(),
                 MessageTypes.nameOf(subject),
                 subject instanceof Payload payload ? contentOf(payload) : subject.toString(),
-                subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast : ByteString.empty());
+                subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast.get() : ByteString.empty());
     }
 
     /** The text of a message, which its payload has only in a short form. */

@@ -16,6 +16,8 @@ public final class DefinitionMigration {
 
     private static final Pattern NETWORK = Pattern.compile("(?m)^network:$");
 
+    private static final Pattern PROGRAM = Pattern.compile("(?m)^    (python|java):");
+
     private DefinitionMigration() {}
 
     /** The definition that means now what the stored one meant in its format. */
@@ -30,6 +32,11 @@ public final class DefinitionMigration {
                     "(?ms)^    run: " + implied.getKey() + "$.*?^    params:$", "$0\n      " + implied.getValue());
         }
         return definition;
+    }
+
+    /** Adds when connections gave up before release 0.5.0, where that is not the default: in a run without programs. */
+    public static String withEarlierTcpTimeout(String stored) {
+        return PROGRAM.matcher(stored).find() ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp-timeout: 15s");
     }
 
     /** Whether a definition names its model of TCP. Those of releases up to 0.3.0 do not, and mean the simple one. */

@@ -35,6 +35,9 @@ _FAILURES = {
 has_buffers = True
 """Whether a send buffer can fill. With the simple model of TCP, none does."""
 
+is_edition_4 = False
+"""Whether the buffer of datagrams can fill, and a connection has all options of its listener."""
+
 descriptors: dict[int, Endpoint] = {}
 
 inheritable: set[int] = set()
@@ -146,9 +149,12 @@ class Endpoint:
         size = value if isinstance(value, int) else int.from_bytes(value[:4], sys.byteorder)
         return BUFFER_OPTION_MAX if size < 0 else min(max(1, size), BUFFER_OPTION_MAX)
 
+    def has_limits(self) -> bool:
+        return has_buffers or (is_edition_4 and self.kind == SOCK_DGRAM)
+
     def report_buffers(self) -> None:
         sizes = self._asked_size(SO_SNDBUF), self._asked_size(SO_RCVBUF)
-        if has_buffers and self.number and any(sizes):
+        if self.has_limits() and self.number and any(sizes):
             self.room = min(self.room, BUFFER_MIN[SO_SNDBUF])
             channel.send("buffers", self.number, *sizes)
 
@@ -300,7 +306,9 @@ class Endpoint:
         accepted = _bound[int(number)] = Endpoint(self.family, SOCK_STREAM)
         accepted.number = int(number)
         accepted.local, accepted.remote = (local_ip, self.local[1]), (remote_ip, int(remote_port))
-        if has_buffers:
+        if is_edition_4:
+            accepted.options = dict(self.options)
+        elif has_buffers:
             accepted.options = {key: self.options[key] for key in BUFFER_OPTIONS if key in self.options}
         accepted.on_connected()
         self.backlog.append(accepted)
@@ -313,6 +321,13 @@ class Endpoint:
             self.stream += bytes.fromhex(data)
         elif self._takes_datagram(ip, int(port), to_ip):
             self.datagrams.append((bytes.fromhex(data), (ip, int(port))))
+        else:
+            self.release_datagram(len(data) // 2)
+
+    def release_datagram(self, size: int) -> None:
+        """Makes room in the receive buffer."""
+        if is_edition_4:
+            channel.send("consumed", self.number, size)
 
     def _takes_datagram(self, ip: str, port: int, to_ip: str) -> bool:
         if self.remote:

@@ -111,6 +111,7 @@ def _prepare(setup: dict[str, Any]) -> None:
         slack.is_on = True
     if setup["edition"] >= 4:
         stuck.start()
+        endpoints.is_edition_4 = True
         debugging.start()
 
 

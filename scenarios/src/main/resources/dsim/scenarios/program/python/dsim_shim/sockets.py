@@ -13,7 +13,7 @@ from _socket import AF_INET, AF_INET6, MSG_DONTWAIT, MSG_PEEK, MSG_WAITALL, SOCK
 from collections.abc import Callable, Iterable
 from typing import Any, NoReturn
 
-from . import channel, endpoints, names, reports, scheduler
+from . import channel, endpoints, names, reports, scheduler, socket_options
 from .endpoints import Endpoint, error
 from .patching import after_import, replace
 
@@ -441,6 +441,7 @@ class Socket:
 
     def setsockopt(self, level: int, option: int, value: object) -> None:
         self.__open().options[level, option] = int(value) if isinstance(value, int) else _bytes(value)
+        socket_options.on_set(level, option, self._dsim_endpoint.options[level, option])
         if (level, option) in endpoints.BUFFER_OPTIONS:
             self._dsim_endpoint.report_buffers()
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
@@ -461,7 +462,7 @@ class Socket:
             (SOL_SOCKET, getattr(_socket, "SO_DOMAIN", None)): endpoint.family,
         }
         value = endpoint.options.get((level, option), defaults.get((level, option), 0))
-        if endpoints.has_buffers and (level, option) in endpoints.BUFFER_OPTIONS:
+        if endpoint.has_limits() and (level, option) in endpoints.BUFFER_OPTIONS:
             value = endpoint.buffer_size(option)
         return value.to_bytes(size, sys.byteorder) if size and isinstance(value, int) else value
 
@@ -485,7 +486,10 @@ def _read_datagram(endpoint: Endpoint, size: int, flags: int) -> tuple[bytes, ob
     endpoint.raise_error()
     if not endpoint.datagrams:
         return b"", None
-    data, sender = endpoint.datagrams[0] if flags & MSG_PEEK else endpoint.datagrams.popleft()
+    data, sender = endpoint.datagrams[0]
+    if not flags & MSG_PEEK:
+        endpoint.datagrams.popleft()
+        endpoint.release_datagram(len(data))
     return data[:size], names.present(sender, endpoint.family)
 
 

@@ -1,0 +1,27 @@
+package dsim.node.net;
+
+import dsim.node.Reports;
+import java.net.SocketOption;
+
+/** Names the socket options that a program sets and that dsim does not simulate. */
+final class SocketOptions {
+
+    private SocketOptions() {}
+
+    static void onSet(SocketOption<?> option, Object value) {
+        if (Endpoint.isEdition4 && !isSilent(option.name(), value)) {
+            Reports.warn(option.name(), "the socket option " + option.name() + " is not simulated");
+        }
+    }
+
+    /** Whether the setting is simulated, is the default, or has no effect on a correct program. */
+    private static boolean isSilent(String name, Object value) {
+        return switch (name) {
+            case "SO_BROADCAST", "SO_RCVBUF", "SO_REUSEADDR", "SO_REUSEPORT", "SO_SNDBUF" -> true;
+            case "SO_KEEPALIVE", "SO_OOBINLINE", "TCP_NODELAY", "TCP_QUICKACK", "IP_MULTICAST_TTL", "IP_TOS" -> true;
+            case "SO_LINGER" -> (Integer) value <= 0;
+            case "IP_MULTICAST_LOOP" -> value.equals(true);
+            default -> value.equals(false);
+        };
+    }
+}

@@ -1,0 +1,34 @@
+package dsim.sim;
+
+import dsim.actor.Address;
+
+/**
+ * The router of actors in a run with programs. Only what they exchange with programs passes sockets. All else travels as in a run
+ * without programs, so a program that takes no part changes nothing.
+ *
+ * @param direct the router for the actors' kind of transport
+ */
+record MixedRouter(Router direct, StreamRouter streams, SocketRouter sockets) implements Router {
+
+    @Override
+    public void send(SimNode from, Address to, Object message) {
+        if (!streams.isConnected(from, to) && sockets.carries(from, to)) {
+            sockets.send(from, to, message);
+        } else {
+            sockets.announce(from, message);
+            direct.send(from, to, message);
+        }
+    }
+
+    @Override
+    public void close(SimNode node, Address peer) {
+        direct.close(node, peer);
+        sockets.close(node, peer);
+    }
+
+    @Override
+    public void onCrash(SimNode node) {
+        direct.onCrash(node);
+        sockets.onCrash(node);
+    }
+}
