@@ -132,6 +132,11 @@ final class ProgramRun implements TraceSink {
                     ImmutableList.of(Variation.nouns(findings.fixed()) + "; 'hunt' varies them"));
             sections.add(line, Answer.of().showing(line));
         }
+        if (outcome == Status.FAIL && findings.lockWaits().isPresent()) {
+            Section line = new Paragraphs(
+                    "lockWaits", "Locks", ImmutableList.of(findings.lockWaits().get()));
+            sections.add(line, Answer.of().showing(line));
+        }
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
         traffic.warning(result.scenario()).ifPresent(warnings::add);
         Warnings.untested(verdicts).stream()

@@ -162,6 +162,16 @@ class StuckThreadsIT {
     }
 
     @Test
+    void saysWhereThreadsWaitForLocksIfACheckFails() throws IOException {
+        PythonLab.assumePython();
+
+        run("python: p.py", "  j: {java: Main.java timed}\nexpect: [{finally: {prints: done}}]", "timed", "idle")
+                .assertSays(
+                        1,
+                        "At the end, 'MainThread' of timed waits for a lock at p.py:9; 'main' of j waits for a lock at Main.java:41.");
+    }
+
+    @Test
     void leavesTheRecordsOfEarlierReleasesAlone() throws IOException {
         run("edition: 3, java: Main.java", "  p: {edition: 3, python: p.py mixed}", "mixed")
                 .assertSays(0);
