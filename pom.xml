@@ -32,6 +32,8 @@
     <exec.mainClass>dsim.scenarios.cli.Main</exec.mainClass>
     <exec.args>run bully-leader-crash --brief</exec.args>
     <exec.skip>true</exec.skip>
+    <!-- False in the modules that have benchmarks. -->
+    <bench.skip>true</bench.skip>
 
     <!-- Tests with this JUnit tag run with -Pproofs only, as does the larger part of the seeds of seeded tests. -->
     <excluded.tests>proof</excluded.tests>
@@ -162,6 +164,7 @@
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -634,6 +637,60 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+    </profile>
+    <!-- mvn -q -Pbench clean test-compile: runs the benchmarks among the tests; -Dbench="regex and other options of JMH". -->
+    <profile>
+      <id>bench</id>
+      <properties>
+        <bench>.*</bench>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <proc>full</proc>
+                  <!-- The one processor is JMH's; it claims no annotation of JUnit. -->
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all,-processing</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>org.openjdk.jmh</groupId>
+                      <artifactId>jmh-generator-annprocess</artifactId>
+                      <version>${jmh.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <!-- A process of its own: JMH starts others with its class path, which inside Maven is Maven's. -->
+              <execution>
+                <id>bench</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${bench.skip}</skip>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${bench} -rf json -rff "${project.build.directory}/jmh.json"</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Downloads 120 MB of Apache Spark, and tests sweeps on a cluster. -->
     <profile>

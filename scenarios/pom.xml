@@ -16,6 +16,7 @@
 
   <properties>
     <exec.skip>false</exec.skip>
+    <bench.skip>false</bench.skip>
   </properties>
 
   <dependencies>
@@ -52,8 +53,8 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
+      <groupId>com.grack</groupId>
+      <artifactId>nanojson</artifactId>
     </dependency>
     <dependency>
       <groupId>de.siegmar</groupId>
@@ -101,6 +102,10 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-core</artifactId>
     </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
@@ -349,10 +354,6 @@
                 <relocation>
                   <pattern>picocli.</pattern>
                   <shadedPattern>dsim.shaded.picocli.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>tools.jackson.</pattern>
-                  <shadedPattern>dsim.shaded.tools.jackson.</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

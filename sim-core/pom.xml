@@ -14,6 +14,10 @@
   <name>sim-core</name>
   <description>The simulator: actors, wires, network, faults, checks, traces, and the live host.</description>
 
+  <properties>
+    <bench.skip>false</bench.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -45,29 +49,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <proc>full</proc>
-              <!-- The one processor is JMH's; it claims no annotation of JUnit. -->
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:all,-processing</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <!--
@@ -93,38 +74,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- mvn -q -Pbench test-compile: runs the benchmarks among the tests; -Dbench="regex and other options of JMH". -->
-    <profile>
-      <id>bench</id>
-      <properties>
-        <bench>.*</bench>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <!-- A process of its own: JMH starts others with its class path, which inside Maven is Maven's. -->
-              <execution>
-                <id>bench</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>false</skip>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${bench} -rf json -rff "${project.build.directory}/jmh.json"</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -1,16 +1,14 @@
 package dsim.scenarios.run;
 
+import java.util.regex.Pattern;
+import java.util.LinkedHashMap;
+import com.grack.nanojson.JsonReader.Type;
+import com.grack.nanojson.JsonParserException;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads JSON into maps, lists, texts, {@link BigDecimal}s, booleans, and {@link Optional#empty()} for null: what
@@ -18,13 +16,10 @@ import tools.jackson.core.json.JsonFactory;
  */
 public final class JsonReader {
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final int DEPTH_MAX = 500;
+private static final Pattern NUMBER = Pattern.compile("[-.0-9]{1,1000}([eE][-+]?[0-9]{1,9})?");
 
-    private static final String ADVICE_FOR_PROGRAMMERS = ": enable `.*| \\(not recognized as one since .*";
-
-    private JsonReader() {}
+private JsonReader() {}
 
     /**
      * Parses a JSON document.
@@ -32,18 +27,21 @@ public final class JsonReader {
      * @throws BrokenRecordException if it is not valid JSON
      */
     public static Object read(String text) throws BrokenRecordException {
-        try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), text)) {
-            Object value = value(json.nextToken(), json);
-            if (json.nextToken() != null) {
+        if (text.isBlank()) {
+            throw new BrokenRecordException("the text is empty");
+        }
+        try {
+            // The parser stops after one value. As the first of two items, the text has to end where that value does.
+            var json = com.grack.nanojson.JsonReader.from("[" + text + ",null]");
+            json.array();
+            json.next();
+            Object value = value(json, 0);
+            if (!json.next() || json.current() != Type.NULL || json.next()) {
                 throw new BrokenRecordException("invalid JSON: unexpected content after the first value");
             }
             return value;
-        } catch (JacksonException e) {
-            String line = Optional.ofNullable(e.getLocation())
-                    .map(location -> ", in line " + location.getLineNr())
-                    .orElse("");
-            throw new BrokenRecordException("invalid JSON" + line + ": "
-                    + String.valueOf(e.getOriginalMessage()).replaceFirst(ADVICE_FOR_PROGRAMMERS, ""));
+        } catch (JsonParserException e) {
+            throw new BrokenRecordException("invalid JSON, in line " + e.getLinePosition() + ": " + e.getMessage().replaceFirst(" on line .*", ""));
         }
     }
 
@@ -87,31 +85,39 @@ public final class JsonReader {
         return number.longValueExact();
     }
 
-    private static Object value(JsonToken token, JsonParser json) throws BrokenRecordException {
-        if (token == null) {
-            throw new BrokenRecordException("the text is empty");
+    private static Object value(com.grack.nanojson.JsonReader json, int depth) throws BrokenRecordException, JsonParserException {
+        if (depth > DEPTH_MAX) {
+            throw new BrokenRecordException("invalid JSON: more than " + DEPTH_MAX + " levels");
         }
-        return switch (token) {
-            case START_OBJECT -> {
-                ImmutableMap.Builder<String, Object> members = ImmutableMap.builder();
-                while (json.nextToken() != JsonToken.END_OBJECT) {
-                    members.put(json.currentName(), value(json.nextToken(), json));
+        return switch (json.current()) {
+            case OBJECT -> {
+                Map<String, Object> members = new LinkedHashMap<>();
+                for (json.object(); json.next(); ) {
+                    String key = json.key();
+                    if (members.put(key, value(json, depth + 1)) != null) {
+                        throw new BrokenRecordException("invalid JSON: the key '" + key + "' is repeated");
+                    }
                 }
-                yield members.buildOrThrow();
+                yield ImmutableMap.copyOf(members);
             }
-            case START_ARRAY -> {
+            case ARRAY -> {
                 ImmutableList.Builder<Object> items = ImmutableList.builder();
-                for (JsonToken item = json.nextToken(); item != JsonToken.END_ARRAY; item = json.nextToken()) {
-                    items.add(value(item, json));
+                for (json.array(); json.next(); ) {
+                    items.add(value(json, depth + 1));
                 }
                 yield items.build();
             }
-            case VALUE_STRING -> json.getString();
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getDecimalValue();
-            case VALUE_TRUE -> true;
-            case VALUE_FALSE -> false;
-            case VALUE_NULL -> Optional.empty();
-            default -> throw new AssertionError("unhandled: " + token);
+            case STRING -> json.string();
+            case NUMBER -> decimal(json.number().toString());
+            case BOOLEAN -> json.bool();
+            case NULL -> Optional.empty();
         };
+    }
+
+    private static BigDecimal decimal(String digits) throws BrokenRecordException {
+        if (!NUMBER.matcher(digits).matches()) {
+            throw new BrokenRecordException("invalid JSON: a number is too long");
+        }
+        return new BigDecimal(digits);
     }
 }
