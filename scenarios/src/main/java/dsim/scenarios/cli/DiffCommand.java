@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
@@ -68,11 +70,11 @@ final class DiffCommand implements Callable<Integer> {
             description = "Two records, recordings of live runs or scenarios; or a scenario with --change.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of both scenarios.")
-    private Optional<String> seed = Optional.empty();
+    @Mixin
+    private SharedOption seed = SharedOption.seed("The seed of both scenarios.");
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of both scenarios.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     @Option(
             names = "--change",
@@ -133,17 +135,17 @@ final class DiffCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        Overrides both = new Overrides(ImmutableList.copyOf(set), seed, console.environment());
+        Overrides both = set.overrides(console, seed.text());
         Overrides changed = both;
         for (String each : change) {
             changed = each.startsWith(SEED) ? changed.withSeed(each.substring(SEED.length())) : changed.withSet(each);
         }
         ScenarioSource source = new ScenarioSource(console);
-        Side a = Side.of("A", NamedRun.of(console, source, names.get(0), both, consent), set);
+        Side a = Side.of("A", NamedRun.of(console, source, names.get(0), both, consent), set.values());
         Side b = Side.of(
                 "B",
                 NamedRun.of(console, source, names.get(names.size() - 1), changed, consent),
-                ImmutableList.copyOf(Iterables.concat(set, change)));
+                ImmutableList.copyOf(Iterables.concat(set.values(), change)));
         Document report = report(a, b);
         files.print(console, report);
         files.write(report);

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.option.SetOption;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Range;
@@ -56,8 +58,8 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(names = "--bound", paramLabel = "K", description = "The most deviations in a run (default: 2).")
     private String bound = "2";
 
-    @Option(names = "--for", paramLabel = "TIME", description = "Time limit of the search (default: 5min).")
-    private String time = "5min";
+    @Mixin
+    private SharedOption time = SharedOption.time("Time limit of the search (default: 5min).");
 
     @Option(
             names = "--faults",
@@ -73,14 +75,14 @@ final class ExploreCommand implements Callable<Integer> {
                     "When deviations happen, such as 0s..2s (default: as 'chaos:', else the first half of the run).")
     private Optional<String> window = Optional.empty();
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "Explores each of these seeds (default: the file's).")
-    private Optional<String> seeds = Optional.empty();
+    @Mixin
+    private SharedOption seeds = SharedOption.seeds("Explores each of these seeds (default: the file's).");
 
     @Option(names = "--no-early-ends", description = "Does not end delays and crashes early.")
     private boolean noEarlyEnds;
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     @Mixin
     private Jobs jobs = new Jobs();
@@ -99,7 +101,7 @@ final class ExploreCommand implements Callable<Integer> {
     public Integer call() {
         files.check(console);
         ParseResult reading = new ScenarioSource(console)
-                .valid(nameOrFile, new Overrides(ImmutableList.copyOf(set), Optional.empty(), console.environment()));
+                .valid(nameOrFile, set.overrides(console, Optional.empty()));
         failures.check(console, reading);
         Scenario scenario = reading.orThrow();
         Bounds bounds = Bounds.of(
@@ -133,7 +135,7 @@ final class ExploreCommand implements Callable<Integer> {
     private Search.Result search(Exploration exploration, Scenario scenario, Interruption interruption) {
         ImmutableList<Seed> all = seeds(scenario);
         int most = OptionValues.value("--bound", ValueTypes.count(0, BOUND_MAX), bound);
-        long limitNanos = OptionValues.duration("--for", time).toNanos();
+        long limitNanos = OptionValues.duration("--for", time()).toNanos();
         long begun = console.clock().read();
         Search search = new Search(
                 exploration,
@@ -144,7 +146,7 @@ final class ExploreCommand implements Callable<Integer> {
                 if (line.isDue()) {
                     line.showOrReport("bound " + level.deviations() + " of " + most + ": "
                             + Numbers.counted(level.runs(), "run") + " after "
-                            + Duration.ofNanos(console.clock().read() - begun).toSeconds() + " s (limit: " + time
+                            + Duration.ofNanos(console.clock().read() - begun).toSeconds() + " s (limit: " + time()
                             + ")");
                 }
             });
@@ -152,7 +154,7 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private ImmutableList<Seed> seeds(Scenario scenario) {
-        return seeds.map(text -> OptionValues.seeds(text, SEEDS_MAX))
+        return seeds.text().map(text -> OptionValues.seeds(text, SEEDS_MAX))
                 .map(range -> LongStream.range(0, range.seeds())
                         .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                         .collect(ImmutableList.toImmutableList()))
@@ -181,4 +183,6 @@ final class ExploreCommand implements Callable<Integer> {
         }
         return range;
     }
+
+private String time() { return time.text().orElse("5min"); }
 }

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -109,11 +111,11 @@ final class ExportCommand implements Callable<Integer> {
             description = "Only messages, observations and timers of these types.")
     private List<String> types = new ArrayList<>();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of a scenario.")
-    private Optional<String> seed = Optional.empty();
+    @Mixin
+    private SharedOption seed = SharedOption.seed("The seed of a scenario.");
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of a scenario.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     @Mixin
     private ProgramConsent consent = new ProgramConsent();
@@ -148,7 +150,7 @@ final class ExportCommand implements Callable<Integer> {
                 console,
                 new ScenarioSource(console),
                 run,
-                new Overrides(ImmutableList.copyOf(set), seed, console.environment()),
+                set.overrides(console, seed.text()),
                 consent);
         if (format.equals(OVERLAY)) {
             Graph<String, DefaultEdge> overlay = overlay(named);
@@ -191,8 +193,8 @@ final class ExportCommand implements Callable<Integer> {
                 || to.isPresent()
                 || !nodes.isEmpty()
                 || !types.isEmpty()
-                || seed.isPresent()
-                || !set.isEmpty()) {
+                || seed.text().isPresent()
+                || !set.values().isEmpty()) {
             throw new UsageException("--format scenario models the whole recording, and takes only --out");
         }
         write(file, ScenarioExport.of(console, run));

@@ -8,8 +8,8 @@ final class Glossary {
     static final ImmutableMap<String, String> TERMS = ImmutableMap.<String, String>builder()
             .put(
                     "vacuous",
-                    "A run is vacuous if it passed without testing what it was meant to test: a fault had no effect,"
-                            + " or a check saw nothing to judge. It exits with 5. Write may-be-idle: true at a fault that"
+                    "A run is vacuous if no check failed, but something was not tested: a fault had no effect, or a check"
++ " judged nothing or left out a running node. It exits with 5. Write may-be-idle: true at a fault that"
                             + " need not have an effect.")
             .put(
                     "inconclusive",

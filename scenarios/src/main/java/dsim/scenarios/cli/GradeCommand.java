@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -72,11 +74,11 @@ final class GradeCommand implements Callable<Integer> {
             description = "The programs of one student, or one folder with the folders of all.")
     private List<Path> folders = new ArrayList<>();
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "The seeds for each student (default: 1..20).")
-    private String seeds = "1..20";
+    @Mixin
+    private SharedOption seeds = SharedOption.seeds("The seeds for each student (default: 1..20).");
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     @Option(names = "--reference", paramLabel = "FOLDER", description = "Your own solution, which has to pass first.")
     private Optional<Path> reference = Optional.empty();
@@ -87,8 +89,8 @@ final class GradeCommand implements Callable<Integer> {
             description = "A table that gives students other values: kim,PATH=VALUE.")
     private Optional<String> classList = Optional.empty();
 
-    @Option(names = "--for", paramLabel = "TIME", description = "The real time that one run may take (default: 1min).")
-    private String runLimit = "1min";
+    @Mixin
+    private SharedOption runLimit = SharedOption.time("The real time that one run may take (default: 1min).");
 
     @Option(names = "--fresh", description = "Discards the runs of earlier calls.")
     private boolean fresh;
@@ -118,15 +120,15 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        Sweep range = OptionValues.seeds(seeds, SEEDS_MAX);
+        Sweep range = OptionValues.seeds(seeds.text().orElse("1..20"), SEEDS_MAX);
         ImmutableList<Seed> all = LongStream.range(0, range.seeds())
                 .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                 .collect(ImmutableList.toImmutableList());
-        Grading.Plan plan = new Grading.Plan(all, search.varies(), OptionValues.duration("--for", runLimit));
+        Grading.Plan plan = new Grading.Plan(all, search.varies(), OptionValues.duration("--for", runLimit.text().orElse("1min")));
         StudentFolders reader = new StudentFolders(
                 console,
                 file,
-                search.overrides(console, set),
+                search.overrides(console, set.values()),
                 classList.map(list -> ClassList.read(console, list)).orElse(ClassList.NONE),
                 reference);
         List<Submission> students = reader.students(folders);

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
 import dsim.scenarios.cli.console.Console;
@@ -48,19 +49,12 @@ final class HuntCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Option(
-            names = "--seeds",
-            paramLabel = "A..B",
-            description =
-                    "Runs all these seeds, such as 1..100, and reports the failure rate; 5 is seed 5 only (default: "
-                            + SEEDS + ", for programs " + SEEDS_OF_PROGRAMS + ", until one fails).")
-    private Optional<String> seeds = Optional.empty();
+    @Mixin
+    private SharedOption seeds = SharedOption.seeds("Runs all these seeds, such as 1..100, and reports the failure rate; 5 is seed 5 only (default: "
+                            + SEEDS + ", for programs " + SEEDS_OF_PROGRAMS + ", until one fails).");
 
-    @Option(
-            names = "--for",
-            paramLabel = "TIME",
-            description = "Runs as many seeds as possible in this time and reports the failure rate.")
-    private Optional<String> time = Optional.empty();
+    @Mixin
+    private SharedOption time = SharedOption.time("Runs as many seeds as possible in this time and reports the failure rate.");
 
     @Mixin
     private SearchOptions search = new SearchOptions();
@@ -82,7 +76,7 @@ final class HuntCommand implements Callable<Integer> {
         ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
-        Sweep range = OptionValues.seeds(seeds.orElse(time.isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
+        Sweep range = OptionValues.seeds(seeds.text().orElse(time.text().isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
         ScenarioDraft draft = search.draft(reading);
         Hunt hunt = new Hunt(
                 draft.compile().orElseThrow(),
@@ -91,9 +85,9 @@ final class HuntCommand implements Callable<Integer> {
                         : reading.definition().orElseThrow(),
                 range.firstSeed(),
                 range.seeds(),
-                seeds.isEmpty() && time.isEmpty(),
+                seeds.text().isEmpty() && time.text().isEmpty(),
                 search.varies() && reading.orThrow().hasPrograms());
-        Optional<Duration> atMost = time.map(text -> OptionValues.duration("--for", text));
+        Optional<Duration> atMost = time.text().map(text -> OptionValues.duration("--for", text));
         try (Interruption interruption = new Interruption(console)) {
             Stages stages = new Stages(console, interruption);
             SeedSearch seedSearch = new SeedSearch(hunt);

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.UncheckedExecutionException;
 import dsim.document.Document;
@@ -70,12 +71,8 @@ final class PowerLawCommand implements Callable<Integer> {
                     "Samples of the test; 0 for no test (default: 1000, or at least 100 for many distinct values).")
     private Optional<Integer> samples = Optional.empty();
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Random seed of the test (default: ${DEFAULT-VALUE}).")
-    private String seed = "1";
+    @Mixin
+    private SharedOption seed = SharedOption.seed("Random seed of the test (default: 1).");
 
     @Mixin
     private Jobs jobs = new Jobs();
@@ -94,7 +91,7 @@ final class PowerLawCommand implements Callable<Integer> {
         samples.filter(count -> count < 0 || count > SAMPLES_MAX).ifPresent(count -> {
             throw new UsageException("--bootstrap " + count + ": 0 to " + SAMPLES_MAX + " samples");
         });
-        Seed chance = OptionValues.value("--seed", ValueTypes.SEED, seed);
+        Seed chance = OptionValues.value("--seed", ValueTypes.SEED, seed.text().orElse("1"));
         if (discrete && continuous) {
             throw new UsageException("--discrete cannot be combined with --continuous");
         }

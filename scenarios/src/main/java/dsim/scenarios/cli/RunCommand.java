@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dsim.document.Document;
@@ -66,14 +68,11 @@ final class RunCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
     private String nameOrFile = "";
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed, such as 42, 0x2a or su:1234567.")
-    private Optional<String> seed = Optional.empty();
+    @Mixin
+    private SharedOption seed = SharedOption.seed("The seed, such as 42, 0x2a or su:1234567.");
 
-    @Option(
-            names = "--set",
-            paramLabel = "PATH=VALUE",
-            description = "Overrides a value of the file, such as nodes.p.count=9.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     @Option(
             names = "--until",
@@ -121,10 +120,10 @@ final class RunCommand implements Callable<Integer> {
                             ? "--live is about the HTML report: add --html FILE"
                             : "--until is not part of the scenario that --live shows: use --set stop.at=TIME");
         }
-        if (seed.filter(String::isBlank).isPresent()) {
+        if (seed.text().filter(String::isBlank).isPresent()) {
             throw new UsageException("--seed needs a number such as 42, 0x2a or su:1234567");
         }
-        Overrides overrides = new Overrides(ImmutableList.copyOf(set), seed, console.environment());
+        Overrides overrides = set.overrides(console, seed.text());
         ParseResult reading = new ScenarioSource(console).valid(nameOrFile, overrides);
         Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
         Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
@@ -215,7 +214,7 @@ final class RunCommand implements Callable<Integer> {
     private RunReport report(RunResult result, RunTimeline timeline, List<String> warnings) {
         return new RunReport(result)
                 .warnings(warnings)
-                .overrides(OptionValues.overrides(console, set, seed, until))
+                .overrides(OptionValues.overrides(console, set.values(), seed.text(), until))
                 .charts(timeline);
     }
 
@@ -243,8 +242,8 @@ final class RunCommand implements Callable<Integer> {
     private ImmutableList<String> again(String... more) {
         ImmutableList.Builder<String> again = ImmutableList.builder();
         again.add("run", nameOrFile);
-        OptionValues.seed(console, set, seed).ifPresent(given -> again.add("--seed", given));
-        set.forEach(given -> again.add("--set", given));
+        OptionValues.seed(console, set.values(), seed.text()).ifPresent(given -> again.add("--seed", given));
+        set.values().forEach(given -> again.add("--set", given));
         until.ifPresent(given -> again.add("--until", given));
         return again.add(more).build();
     }

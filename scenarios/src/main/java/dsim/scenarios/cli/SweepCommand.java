@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.scenarios.cli.option.SharedOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -75,12 +76,9 @@ final class SweepCommand implements Callable<Integer> {
                             + " options make a grid.")
     private List<String> vary = new ArrayList<>();
 
-    @Option(
-            names = "--seeds",
-            paramLabel = "A..B",
-            description = "Seeds at each point, such as 1..100; 5 is seed 5 only (default: those in the file, or "
-                    + SEEDS + ").")
-    private Optional<String> seeds = Optional.empty();
+    @Mixin
+    private SharedOption seeds = SharedOption.seeds("Seeds at each point, such as 1..100; 5 is seed 5 only (default: those in the file, or "
+                    + SEEDS + ").");
 
     @Option(
             names = "--seeds-from",
@@ -207,7 +205,7 @@ final class SweepCommand implements Callable<Integer> {
 
     private SeedList seeds(Scenario scenario) {
         if (seedsFrom.isPresent()) {
-            if (seeds.isPresent()) {
+            if (seeds.text().isPresent()) {
                 throw new UsageException("--seeds cannot be combined with --seeds-from");
             }
             StudentList students = StudentList.read(console, seedsFrom.get(), column);
@@ -222,10 +220,10 @@ final class SweepCommand implements Callable<Integer> {
 
     private Sweep range(Scenario scenario) {
         Optional<Sweep> own = scenario.sweep();
-        if (seeds.isEmpty() && own.isPresent()) {
+        if (seeds.text().isEmpty() && own.isPresent()) {
             return own.get();
         }
-        return OptionValues.seeds(seeds.orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
+        return OptionValues.seeds(seeds.text().orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
     }
 
     private Optional<SweepPlan.Target> target(Scenario scenario, long seedCount) {
@@ -333,7 +331,7 @@ final class SweepCommand implements Callable<Integer> {
         ImmutableList.Builder<String> arguments = ImmutableList.builder();
         arguments.add("sweep", options.nameOrFile());
         vary.forEach(given -> arguments.add("--vary", given));
-        seeds.ifPresent(given -> arguments.add("--seeds", given));
+        seeds.text().ifPresent(given -> arguments.add("--seeds", given));
         seedsFrom.ifPresent(given -> arguments.add("--seeds-from", given));
         column.ifPresent(given -> arguments.add("--column", given));
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));

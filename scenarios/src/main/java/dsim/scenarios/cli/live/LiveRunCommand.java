@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.live;
 
+import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.LiveOptions;
@@ -38,11 +39,8 @@ public final class LiveRunCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
     private String nameOrFile = "";
 
-    @Option(
-            names = "--set",
-            paramLabel = "PATH=VALUE",
-            description = "Overrides a value of the file, such as nodes.p.count=9.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     public LiveRunCommand(Console console) {
         this.console = console;
@@ -50,7 +48,7 @@ public final class LiveRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Overrides overrides = new Overrides(ImmutableList.copyOf(set), options.givenSeed(), console.environment());
+        Overrides overrides = set.overrides(console, options.givenSeed());
         ScenarioSource source = new ScenarioSource(console);
         ParseResult reading = source.valid(source.readLive(nameOrFile, overrides));
         Scenario scenario = reading.orThrow();
@@ -59,14 +57,14 @@ public final class LiveRunCommand implements Callable<Integer> {
         ImmutableList<String> unchecked = plan.checksOfFaults();
         if (!unchecked.isEmpty()) {
             ImmutableList<String> values = ImmutableList.<String>builder()
-                    .addAll(set)
+                    .addAll(set.values())
                     .add("expect=" + plan.checksWithoutFaults())
                     .build();
             plan = LivePlan.of(source.valid(
                     source.readLive(nameOrFile, new Overrides(values, options.givenSeed(), console.environment()))));
         }
         return new LiveSession(console, options, files)
-                .overrides(OptionValues.overrides(console, set, options.givenSeed(), Optional.empty()))
+                .overrides(OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()))
                 .note(ignored(scenario))
                 .unchecked(unchecked)
                 .run(plan, atMost);

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.option;
 
+import picocli.CommandLine.Mixin;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Option;
 /** The options of all commands that run nodes on real sockets. */
 public final class LiveOptions {
 
-    @Option(names = "--for", paramLabel = "TIME", description = "Stops after this time, such as 30s.")
-    private Optional<String> atMost = Optional.empty();
+    @Mixin
+    private SharedOption atMost = SharedOption.time("Stops after this time, such as 30s.");
 
     @Option(names = "--record", paramLabel = "FILE", description = "Records all inputs, for 'dsim replay FILE'.")
     private Optional<Path> record = Optional.empty();
@@ -35,8 +36,8 @@ public final class LiveOptions {
     @Option(names = "--log-file", paramLabel = "FILE", description = "Appends a line for each event to a file.")
     private Optional<Path> logFile = Optional.empty();
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: a new one, or the scenario's).")
-    private Optional<String> seed = Optional.empty();
+    @Mixin
+    private SharedOption seed = SharedOption.seed("Random seed (default: a new one, or the scenario's).");
 
     /**
      * The maximum duration of the run.
@@ -44,7 +45,7 @@ public final class LiveOptions {
      * @throws UsageException if it is not a duration
      */
     public Optional<Duration> atMost() {
-        return atMost.map(text -> OptionValues.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
+        return atMost.text().map(text -> OptionValues.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
     }
 
     /**
@@ -85,7 +86,7 @@ public final class LiveOptions {
      * @throws UsageException if one of them is given
      */
     public void refuseLive(String option) {
-        if (record.isPresent() || atMost.isPresent() || logFile.isPresent()) {
+        if (record.isPresent() || atMost.text().isPresent() || logFile.isPresent()) {
             throw new UsageException(option + " cannot be combined with --record, --log-file or --for");
         }
     }
@@ -96,7 +97,7 @@ public final class LiveOptions {
     }
 
     public Optional<String> givenSeed() {
-        return seed;
+        return seed.text();
     }
 
     /**
@@ -106,7 +107,7 @@ public final class LiveOptions {
      */
     public long seed(Console console) {
         Optional<String> text =
-                seed.or(() -> Optional.ofNullable(console.environment().get(Overrides.SEED_VARIABLE)));
+                seed.text().or(() -> Optional.ofNullable(console.environment().get(Overrides.SEED_VARIABLE)));
         try {
             return text.map(given -> ValueTypes.SEED.parse(given).value())
                     .orElseGet(() -> new SecureRandom().nextLong() >>> 1);

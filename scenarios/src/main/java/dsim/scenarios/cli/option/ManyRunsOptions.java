@@ -18,8 +18,8 @@ public final class ManyRunsOptions {
     @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
     private String nameOrFile = "";
 
-    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Overrides a value of the file in all runs.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private SetOption set = new SetOption();
 
     @Mixin
     private ExecutorOptions executor = new ExecutorOptions();
@@ -43,7 +43,7 @@ public final class ManyRunsOptions {
 
     /** The arguments of {@code --set}. */
     public ImmutableList<String> set() {
-        return ImmutableList.copyOf(set);
+        return set.values();
     }
 
     public ExecutorOptions executor() {
