@@ -11,6 +11,7 @@ import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,8 +136,10 @@ public final class EstimateErrors implements Condition {
 
     @Override
     public String explanation() {
-        return outside.orElseGet(() -> estimates + " estimates, the largest error "
-                + ClockNarration.seconds(Duration.ofNanos(largest)) + " s");
+        return outside.orElseGet(() -> estimates == 0
+                ? "no clock was estimated"
+                : Numbers.counted(estimates, "estimate") + ", the largest error "
+                        + ClockNarration.seconds(Duration.ofNanos(largest)) + " s");
     }
 
     @Override

@@ -20,6 +20,6 @@ nodes:
 chaos: {kinds: [crash, pause, loss, slow], faults: 1..4, for: 20ms..2s}
 
 expect:
-  - {always: within-bound, says: "In this run, every estimate is within its bound; 'dsim hunt cristian-bug-late-answer' finds the bug."}
+  - {always: within-bound, says: "No error exceeds its bound; 'dsim hunt cristian-bug-late-answer' finds the bug."}
 
 measure: [clock.error, clock.bound]

@@ -39,6 +39,7 @@ public final class ElectionHistory implements TraceSink {
     private final ImmutableMap<Class<?>, String> counted;
     private final List<ObservedElection> elections = new ArrayList<>();
     private final Map<Address, ProcessId> members = new LinkedHashMap<>();
+    private final Set<Address> started = new HashSet<>();
     private final Set<Address> dead = new HashSet<>();
     private final Set<Address> paused = new HashSet<>();
     private IdOrder order = IdOrder.LARGEST;
@@ -103,9 +104,13 @@ public final class ElectionHistory implements TraceSink {
         switch (event.kind()) {
             case DELIVER -> {
                 isReaction = counted.containsKey(event.subject().getClass());
-                isForStranger = isReaction && !members.containsKey(event.peer());
+                isForStranger = isReaction && !started.contains(event.peer());
             }
-            case START, TIMER, ACTION, DISCONNECT -> isReaction = false;
+            case START -> {
+                started.add(event.node());
+                isReaction = false;
+            }
+            case TIMER, ACTION, DISCONNECT -> isReaction = false;
             case CRASH, PAUSE, RESUME -> onFault(event);
             case OBSERVATION -> onObservation(event);
             default -> {}

@@ -114,7 +114,7 @@ final class QuoteCells {
         }
         DoubtfulColumns.refuseCosts(table, all, hasBothSides);
         return table.unused(all)
-                + (time < 0 && separateRepetitions()
+                + (time < 0 && quotes.stream().allMatch(quote -> quote.micros() == 0) && separateRepetitions()
                         ? "; without times, a market that is quoted again begins the next moment"
                         : "");
     }

@@ -1,7 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
@@ -22,6 +20,8 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.Divergence;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;

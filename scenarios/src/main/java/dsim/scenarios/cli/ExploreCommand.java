@@ -1,7 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.option.SetOption;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Range;
@@ -18,7 +16,8 @@ import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.explore.Bounds;
 import dsim.scenarios.explore.Deviation;
@@ -30,8 +29,6 @@ import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
@@ -100,8 +97,7 @@ final class ExploreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         files.check(console);
-        ParseResult reading = new ScenarioSource(console)
-                .valid(nameOrFile, set.overrides(console, Optional.empty()));
+        ParseResult reading = new ScenarioSource(console).valid(nameOrFile, set.overrides(console, Optional.empty()));
         failures.check(console, reading);
         Scenario scenario = reading.orThrow();
         Bounds bounds = Bounds.of(
@@ -154,7 +150,8 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private ImmutableList<Seed> seeds(Scenario scenario) {
-        return seeds.text().map(text -> OptionValues.seeds(text, SEEDS_MAX))
+        return seeds.text()
+                .map(text -> OptionValues.seeds(text, SEEDS_MAX))
                 .map(range -> LongStream.range(0, range.seeds())
                         .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                         .collect(ImmutableList.toImmutableList()))
@@ -184,5 +181,7 @@ final class ExploreCommand implements Callable<Integer> {
         return range;
     }
 
-private String time() { return time.text().orElse("5min"); }
+    private String time() {
+        return time.text().orElse("5min");
+    }
 }

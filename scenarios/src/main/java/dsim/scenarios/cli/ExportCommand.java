@@ -1,8 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.option.SetOption;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
@@ -16,10 +13,11 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.ScenarioExport;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.Animation;
 import dsim.scenarios.diagram.EventFilter;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -146,12 +144,8 @@ final class ExportCommand implements Callable<Integer> {
         }
         Range<Long> time = Range.closed(first, last);
         EventFilter filter = new EventFilter(time, ImmutableSet.copyOf(nodes), ImmutableSet.copyOf(types));
-        NamedRun named = NamedRun.of(
-                console,
-                new ScenarioSource(console),
-                run,
-                set.overrides(console, seed.text()),
-                consent);
+        NamedRun named =
+                NamedRun.of(console, new ScenarioSource(console), run, set.overrides(console, seed.text()), consent);
         if (format.equals(OVERLAY)) {
             Graph<String, DefaultEdge> overlay = overlay(named);
             write(file, GraphMl.write(overlay));

@@ -9,7 +9,7 @@ final class Glossary {
             .put(
                     "vacuous",
                     "A run is vacuous if no check failed, but something was not tested: a fault had no effect, or a check"
-+ " judged nothing or left out a running node. It exits with 5. Write may-be-idle: true at a fault that"
+                            + " judged nothing or left out a running node. It exits with 5. Write may-be-idle: true at a fault that"
                             + " need not have an effect.")
             .put(
                     "inconclusive",

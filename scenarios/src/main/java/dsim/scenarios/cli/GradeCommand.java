@@ -1,7 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -18,6 +16,8 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.roster.ClassList;
 import dsim.scenarios.grade.GradeReport;
@@ -124,7 +124,10 @@ final class GradeCommand implements Callable<Integer> {
         ImmutableList<Seed> all = LongStream.range(0, range.seeds())
                 .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                 .collect(ImmutableList.toImmutableList());
-        Grading.Plan plan = new Grading.Plan(all, search.varies(), OptionValues.duration("--for", runLimit.text().orElse("1min")));
+        Grading.Plan plan = new Grading.Plan(
+                all,
+                search.varies(),
+                OptionValues.duration("--for", runLimit.text().orElse("1min")));
         StudentFolders reader = new StudentFolders(
                 console,
                 file,

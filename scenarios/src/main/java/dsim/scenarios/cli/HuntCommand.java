@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
 import dsim.scenarios.cli.console.Console;
@@ -12,6 +11,7 @@ import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -34,7 +34,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code hunt}: searches for a seed with which a scenario fails, and shrinks the scenario. */
 @Command(
@@ -50,11 +49,13 @@ final class HuntCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
-    private SharedOption seeds = SharedOption.seeds("Runs all these seeds, such as 1..100, and reports the failure rate; 5 is seed 5 only (default: "
-                            + SEEDS + ", for programs " + SEEDS_OF_PROGRAMS + ", until one fails).");
+    private SharedOption seeds = SharedOption.seeds(
+            "Runs all these seeds, such as 1..100, and reports the failure rate; 5 is seed 5 only (default: " + SEEDS
+                    + ", for programs " + SEEDS_OF_PROGRAMS + ", until one fails).");
 
     @Mixin
-    private SharedOption time = SharedOption.time("Runs as many seeds as possible in this time and reports the failure rate.");
+    private SharedOption time =
+            SharedOption.time("Runs as many seeds as possible in this time and reports the failure rate.");
 
     @Mixin
     private SearchOptions search = new SearchOptions();
@@ -76,7 +77,8 @@ final class HuntCommand implements Callable<Integer> {
         ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
-        Sweep range = OptionValues.seeds(seeds.text().orElse(time.text().isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
+        Sweep range = OptionValues.seeds(
+                seeds.text().orElse(time.text().isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
         ScenarioDraft draft = search.draft(reading);
         Hunt hunt = new Hunt(
                 draft.compile().orElseThrow(),

@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.UncheckedExecutionException;
 import dsim.document.Document;
@@ -17,6 +16,7 @@ import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.SampleOptions;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.study.PowerLawReport;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dsim.document.Document;
@@ -21,6 +19,8 @@ import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;

@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.option.SharedOption;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -18,6 +17,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.roster.StudentList;
@@ -77,8 +77,8 @@ final class SweepCommand implements Callable<Integer> {
     private List<String> vary = new ArrayList<>();
 
     @Mixin
-    private SharedOption seeds = SharedOption.seeds("Seeds at each point, such as 1..100; 5 is seed 5 only (default: those in the file, or "
-                    + SEEDS + ").");
+    private SharedOption seeds = SharedOption.seeds(
+            "Seeds at each point, such as 1..100; 5 is seed 5 only (default: those in the file, or " + SEEDS + ").");
 
     @Option(
             names = "--seeds-from",
@@ -223,7 +223,8 @@ final class SweepCommand implements Callable<Integer> {
         if (seeds.text().isEmpty() && own.isPresent()) {
             return own.get();
         }
-        return OptionValues.seeds(seeds.text().orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
+        return OptionValues.seeds(
+                seeds.text().orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
     }
 
     private Optional<SweepPlan.Target> target(Scenario scenario, long seedCount) {

@@ -6,7 +6,6 @@ import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,23 +15,7 @@ final class LeaderChecks {
 
     private LeaderChecks() {}
 
-    /**
-     * The condition {@code leader-agreed}.
-     *
-     * @param members the nodes that have rules for their leader
-     */
-    static Condition agreed(Leaders state, ProgramSettings.Edition edition, List<Address> members) {
-        Condition agreed = agreed(state, edition);
-        return edition.isAtLeast(ProgramSettings.Edition.FOURTH)
-                ? agreed.judging("node", () -> state.voters() < 2 ? 0 : state.voters())
-                        .covering(
-                                members,
-                                observation -> observation instanceof ProgramObservation.KnowsLeader
-                                        || observation instanceof ProgramObservation.Exited)
-                : agreed;
-    }
-
-    private static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
+    static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
         Predicate<Leaders> isSettled = leaders -> edition != ProgramSettings.Edition.FIRST && leaders.haveAllExited();
         Function<Leaders, Optional<Leaders.Objection>> objection = leaders -> isSettled.test(leaders)
                 ? leaders.objectionAtExit()
@@ -40,7 +23,7 @@ final class LeaderChecks {
                         .or(() -> edition.isAtLeast(ProgramSettings.Edition.THIRD)
                                 ? leaders.outdatedFollower()
                                 : Optional.empty());
-        return Condition.reading(
+        Condition agreed = Condition.reading(
                 state,
                 leaders -> objection.apply(leaders).isEmpty(),
                 leaders -> objection
@@ -51,6 +34,9 @@ final class LeaderChecks {
                                 : leaders.description()
                                         + (leaders.voters() < 2 ? ", but is alone" : ", and all live nodes know it")),
                 leaders -> objection.apply(leaders).map(Leaders.Objection::node));
+        return edition.isAtLeast(ProgramSettings.Edition.FOURTH)
+                ? agreed.judging("node", () -> state.voters() < 2 ? 0 : state.voters())
+                : agreed;
     }
 
     static Condition two(Leaders state) {

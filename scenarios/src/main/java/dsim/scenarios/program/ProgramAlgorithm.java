@@ -61,9 +61,9 @@ public final class ProgramAlgorithm {
                     .role("leader", "a live node whose last matching line says that it leads", LEADERS)
                     .check(
                             "leader-agreed",
-                            "one node leads and all live nodes know it; judges all running nodes with a rule for 'leader'; vacuous with one alone, or with one that has named none",
+                            "one node leads and all live nodes know it; judges all running nodes with a rule for 'leader'; vacuous with one alone",
                             (run, shared) -> LeaderChecks.agreed(
-                                    shared.of(LEADERS), run.config().edition(), reporting(WatchRule.Key.LEADER, run)))
+                                    shared.of(LEADERS), run.config().edition()))
                     .check(
                             "at-most-one-leader",
                             "never two live leaders for longer than 'handover'; judges the nodes that have led; vacuous without one",

@@ -1,14 +1,14 @@
 package dsim.scenarios.run;
 
-import java.util.regex.Pattern;
-import java.util.LinkedHashMap;
-import com.grack.nanojson.JsonReader.Type;
-import com.grack.nanojson.JsonParserException;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.grack.nanojson.JsonParserException;
+import com.grack.nanojson.JsonReader.Type;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Reads JSON into maps, lists, texts, {@link BigDecimal}s, booleans, and {@link Optional#empty()} for null: what
@@ -17,9 +17,9 @@ import java.util.Optional;
 public final class JsonReader {
 
     private static final int DEPTH_MAX = 500;
-private static final Pattern NUMBER = Pattern.compile("[-.0-9]{1,1000}([eE][-+]?[0-9]{1,9})?");
+    private static final Pattern NUMBER = Pattern.compile("[-.0-9]{1,1000}([eE][-+]?[0-9]{1,9})?");
 
-private JsonReader() {}
+    private JsonReader() {}
 
     /**
      * Parses a JSON document.
@@ -41,7 +41,8 @@ private JsonReader() {}
             }
             return value;
         } catch (JsonParserException e) {
-            throw new BrokenRecordException("invalid JSON, in line " + e.getLinePosition() + ": " + e.getMessage().replaceFirst(" on line .*", ""));
+            throw new BrokenRecordException("invalid JSON, in line " + e.getLinePosition() + ": "
+                    + e.getMessage().replaceFirst(" on line .*", ""));
         }
     }
 
@@ -85,7 +86,8 @@ private JsonReader() {}
         return number.longValueExact();
     }
 
-    private static Object value(com.grack.nanojson.JsonReader json, int depth) throws BrokenRecordException, JsonParserException {
+    private static Object value(com.grack.nanojson.JsonReader json, int depth)
+            throws BrokenRecordException, JsonParserException {
         if (depth > DEPTH_MAX) {
             throw new BrokenRecordException("invalid JSON: more than " + DEPTH_MAX + " levels");
         }

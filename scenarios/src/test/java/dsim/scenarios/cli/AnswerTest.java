@@ -154,7 +154,7 @@ class AnswerTest {
             berkeley-three-clocks        | second +1500 s -1200 s +300 s
             gcd-greetings                | with answers from 2 of 5 members
             uppercase-server-down        | Over TCP, tcp gives up after 20 ms: connection refused.
-        bitcoin-tampered-unvalidated | all nodes have the same best block, and its chain is tampered.
+        bitcoin-tampered-unvalidated | all 50 linked nodes have the same best block, and its chain is tampered.
         torrent-free-riders          | In group free, the file reaches 5 of 5 nodes
         arbitrage-skewed-clocks      | fast 0 632 0
         uppercase-two-clients        | client2 has its answer after 2.04 s
@@ -260,9 +260,9 @@ class AnswerTest {
                 .run("measure", "elections", "--sizes", "4,16", "--brief")
                 .assertSays(
                         ExitCode.OK,
-                        "ring 2n − 1 7 31",
-                        "ring (n − 1)(2n − 1) 21 465",
+                        "ring 2n − 1 9* 33*",
+                        "ring (n − 1)(2n − 1) 36* 528*",
                         "If one node starts, the cheapest on average is ring,",
-                        "If all nodes start, the cheapest on average is Bully (n = 4), then Chang–Roberts (n = 16)");
+                        "If all nodes start, the cheapest on average is Chang–Roberts,");
     }
 }

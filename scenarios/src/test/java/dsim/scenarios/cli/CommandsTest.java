@@ -104,7 +104,8 @@ class CommandsTest {
     void explainTermsWithAnExample() {
         assertEquals("""
                 leader-agreed is a check of bully, ring, chang-roberts, gcd-bully.
-                  meaning   one node leads and all live nodes know it
+                  meaning   one node leads and all live nodes know it; judges all running nodes; vacuous with one
+                            alone, or with one that has not joined
                   example   expect: [{always: leader-agreed}]
                 """, shell.run("explain", "leader-agreed").out());
     }

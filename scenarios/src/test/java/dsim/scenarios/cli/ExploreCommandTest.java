@@ -56,7 +56,8 @@ class ExploreCommandTest {
 
         String run = "run explore-" + exercise + ".yaml";
         dsim(run).assertSays(1);
-        dsim(run + " --set nodes." + group + ".params.bug=none").assertSays(0);
+        dsim(run + " --set nodes." + group + ".params.bug=none")
+                .assertSays(exercise.startsWith("cristian") ? 5 : 0); // without the late answer, no estimate is left
     }
 
     @Test
@@ -155,9 +156,9 @@ class ExploreCommandTest {
     }
 
     @Test
-    void isInconclusiveIfNoRunReachesItsDeadline() {
+    void isVacuousIfNoRunReachesItsDeadline() {
         dsim("explore bully-bug-no-repeat --bound 0 --set chaos= --set stop.at=1ms")
-                .assertSays(0, "INCONCLUSIVE", "undecided: ");
+                .assertSays(5, "VACUOUS", "undecided: ");
     }
 
     @Test

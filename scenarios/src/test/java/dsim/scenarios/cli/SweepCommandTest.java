@@ -61,9 +61,9 @@ class SweepCommandTest {
         String late = "stop.at=3001ms";
 
         shell.run("sweep", "own.yaml", "--vary", late + ",12s", "--seeds", "1..2")
-                .assertSays(0, "In 2 of 4 runs, a check has no verdict", "the run ended before the deadline");
+                .assertSays(5, "In 2 of 4 runs, a check has no verdict", "the run ended before the deadline");
         shell.run("hunt", "own.yaml", "--set", late, "--seeds", "1..2").assertSays(5, "0 passed, 2 open");
-        shell.run("run", "own.yaml", "--set", late).assertSays(0, "1 of 1 had nothing to judge");
+        shell.run("run", "own.yaml", "--set", late).assertSays(5, "1 of 1 check had too little to judge");
     }
 
     @Test
@@ -161,8 +161,16 @@ class SweepCommandTest {
         assertEquals(ExitCode.FAILED, said.exitCode());
         JsonNode json = JSON.readTree(said.out());
         assertEquals(48, json.get("runs").asInt());
-        assertEquals(48, json.get("passed").asInt() + json.get("failed").asInt());
-        JsonNode failed = json.get("failures").get(0);
+        assertEquals(
+                48,
+                json.get("passed").asInt()
+                        + json.get("failed").asInt()
+                        + json.get("vacuous").asInt());
+        JsonNode failed = json.get("failures")
+                .valueStream()
+                .filter(run -> run.get("verdict").asString().equals("fail"))
+                .findFirst()
+                .orElseThrow();
         String replay = failed.get("replay").asString();
         assertTrue(replay.startsWith("dsim run own.yaml --seed "), replay);
         JsonNode again = JSON.readTree(
@@ -292,8 +300,8 @@ class SweepCommandTest {
 
         assertTrue(
                 out.startsWith(
-                        "Means at each point:\n\n| network.loss | nodes.p.count | runs | passed | failed | election.messages |\n"
-                                + "| ---: | ---: | ---: | ---: | ---: | ---: |\n| 0% | 3 | 12 | 12 | 0 |"),
+                        "Means at each point:\n\n| network.loss | nodes.p.count | runs | passed | failed | vacuous | election.messages |\n"
+                                + "| ---: | ---: | ---: | ---: | ---: | ---: | ---: |\n| 0% | 3 | 12 | 12 | 0 |"),
                 out);
     }
 

@@ -52,7 +52,7 @@ class RunReportTest {
         assertEquals(3, checks.size());
         for (Object check : checks) {
             assertEquals(
-                    ImmutableList.of("holds", "name", "at", "node", "says"),
+                    ImmutableList.of("holds", "name", "at", "node", "vacuous", "says", "judged"),
                     ImmutableList.copyOf(((Map<?, ?>) check).keySet()));
         }
         Map<?, ?> last = (Map<?, ?>) checks.get(2);

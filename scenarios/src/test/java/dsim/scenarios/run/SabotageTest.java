@@ -68,6 +68,7 @@ class SabotageTest {
         chord-original-loses-ring, chord-partition: silence, halves
         gcd-greetings: dead silent
         uppercase-datagram-lost: dead unlucky
+        uppercase-server-down: dead udp
         # One half has a majority, or the server, and goes on.
         cristian-bug-late-answer, raft-bug-lost-vote, raft-bug-stale-read: halves
         """;

@@ -41,7 +41,7 @@ final class ElectionAnswer {
                 cases.stream().allMatch(each -> sizes.stream().allMatch(live -> each.isMeasuredAt(each.nodes(live))));
         Table.Columns<MeasuredCase> table = Table.of(
                         "",
-                        situation + ": messages on average, by the number of live nodes"
+                        situation + ": mean messages, by the number of live nodes"
                                 + (isAllMeasured ? "" : "; * not simulated"),
                         cases)
                 .words("", "algorithm", MeasuredCase::algorithm)

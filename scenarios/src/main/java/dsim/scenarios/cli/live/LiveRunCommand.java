@@ -1,24 +1,21 @@
 package dsim.scenarios.cli.live;
 
-import dsim.scenarios.cli.option.SetOption;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.model.Scenario;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code live run}: runs the nodes of a scenario on sockets of this machine. */

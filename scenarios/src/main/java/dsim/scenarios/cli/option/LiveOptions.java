@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.option;
 
-import picocli.CommandLine.Mixin;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of all commands that run nodes on real sockets. */
@@ -45,7 +45,8 @@ public final class LiveOptions {
      * @throws UsageException if it is not a duration
      */
     public Optional<Duration> atMost() {
-        return atMost.text().map(text -> OptionValues.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
+        return atMost.text()
+                .map(text -> OptionValues.value("--for", ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), text));
     }
 
     /**

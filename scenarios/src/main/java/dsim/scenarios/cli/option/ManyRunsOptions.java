@@ -3,10 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The options of commands that run one scenario many times: the scenario, its overrides, the executor and the report. */

@@ -11,7 +11,11 @@ public final class SharedOption {
     private final OptionSpec option;
 
     private SharedOption(String name, String label, String help) {
-        option = OptionSpec.builder(name).paramLabel(label).description(help).type(String.class).build();
+        option = OptionSpec.builder(name)
+                .paramLabel(label)
+                .description(help)
+                .type(String.class)
+                .build();
     }
 
     public static SharedOption seed(String help) {
