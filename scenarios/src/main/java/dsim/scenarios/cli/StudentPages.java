@@ -23,6 +23,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -108,6 +109,7 @@ final class StudentPages {
         DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
                 .filter(SpaceTime.class::isInstance)
                 .forEach(sections::add);
+        sections.sort(Comparator.comparing(section -> section.key().equals("smallest"))); // the moment comes first
         return sections;
     }
 

@@ -148,8 +148,8 @@ public record GradeReport(
                         "A student passes if every seed tests all checks and none fails.",
                         marks.isEmpty()
                                 ? ""
-                                : "The student's folder has the programs of " + groups(marks, Submission::groups)
-                                        + (teachers.isEmpty() ? "." : "; those of " + teachers + " are yours."),
+                                : "The student's programs run in " + groups(marks, Submission::groups)
+                                        + (teachers.isEmpty() ? "." : ", and yours in " + teachers + "."),
                         marks.stream().anyMatch(mark -> mark.result() == Mark.Result.OPEN)
                                 ? "An open result is neither a pass nor a failure: decide it by what was observed."
                                 : "",

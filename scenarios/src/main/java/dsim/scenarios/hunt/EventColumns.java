@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.hunt.QuotedOperations.Row;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -16,6 +17,7 @@ import dsim.trace.MessagesInFlight;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -232,12 +234,14 @@ final class EventColumns implements TraceSink {
         return line.atNanos() < disturbedAt && !line.kind().verb().equals(CLIENT);
     }
 
-    /** Those that the failure involves, then those where something happened last. */
+    /** Those that the failure involves, then those where something happened last. A checker that names nodes gets only these. */
     private ImmutableList<Address> nodes(Set<Address> involved) {
         Map<Address, Long> last = new LinkedHashMap<>();
         lines.forEach((kind, same) ->
                 last.merge(kind.node(), same.get(same.size() - 1).index(), Math::max));
+        boolean areNamed = Checker.isNamed(failure.check()) && !Collections.disjoint(involved, last.keySet());
         return last.keySet().stream()
+                .filter(node -> !areNamed || involved.contains(node))
                 .sorted(Comparator.<Address, Boolean>comparing(node -> !involved.contains(node))
                         .thenComparing(node -> -last.getOrDefault(node, 0L)))
                 .limit(NODES_MAX)

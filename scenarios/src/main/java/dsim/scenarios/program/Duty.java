@@ -83,7 +83,7 @@ public record Duty(
                 .words("duty", "duty", Duty::name)
                 .numbers("points", "points", duty -> shown(duty.points))
                 .words("result", "result", Duty::result)
-                .numbers("at", "at", duty -> duty.atNanos.map(Value.Time::new))
+                .with(Column.numbers("at", "at", "s"), duty -> duty.atNanos.map(Value.Time::new))
                 .words("nodes", "nodes", duty -> String.join(", ", duty.nodes))
                 .with(Column.below("reason", "reason"), Duty::reason)
                 .build();

@@ -151,7 +151,8 @@ def reports_cycle(run: Any, some: list[Tick]) -> None:
     if names_only(some, cycle):
         run.leave_open(f"{cycle}, and {tick.node} names these currencies without an amount")
     how = "prints it backwards, as a loss" if either_way(some, cycle) else "does not print that amount"
-    run.fail(f"at {tick.time:.0f} s, {cycle}, but {tick.node} {how}", tick.time, [tick.node, FEED])
+    time = max((line.time for line in tick.lines), default=tick.time)
+    run.fail(f"at {tick.time:.0f} s, {cycle}, but {tick.node} {how}", time, [tick.node, FEED])
 
 
 def avoids_trap(run: Any, kind: str, before: list[Tick], after: list[Tick]) -> None:
