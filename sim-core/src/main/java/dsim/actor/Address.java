@@ -109,7 +109,7 @@ public final class Address implements Comparable<Address> {
         return port;
     }
 
-    /** How people call the node: {@code p3} in a simulation, on all its connections; {@code host:port} on a network. */
+    /** Returns the display name of the node: {@code p3} in a simulation, on all its connections; {@code host:port} on a network. */
     public String name() {
         boolean isNode = port == SIMULATED_PORT
                 || port >= FIRST_EPHEMERAL_PORT && NODE.matcher(host).matches();

@@ -57,7 +57,7 @@ public final class ByteString {
     /**
      * The byte at an index.
      *
-     * @throws IndexOutOfBoundsException if there is none
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public byte at(int index) {
         return bytes[index];

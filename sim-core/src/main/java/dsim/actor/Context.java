@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What an actor can know and do. Each start of a node has a new context. It is not thread safe: only the handlers of its actor
+ * The services of a host to an actor: clock, random numbers, messages, timers and persistent state. Each start of a node has a new context. It is not thread safe: only the handlers of its actor
  * use it.
  *
  * @param <M> the message type

@@ -13,7 +13,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Storage<M> {
 
-    /** Where every node reaches its own storage. */
+    /** The address at which a node reaches its local storage. */
     Address ADDRESS = Address.of("storage", 0);
 
     /**

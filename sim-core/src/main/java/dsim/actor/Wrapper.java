@@ -6,6 +6,6 @@ package dsim.actor;
  */
 public interface Wrapper {
 
-    /** What it carries. */
+    /** Returns the wrapped message. */
     Object content();
 }

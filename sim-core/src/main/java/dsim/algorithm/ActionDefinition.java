@@ -5,7 +5,7 @@ import java.util.function.Function;
 /**
  * A request that clients can send to a node in {@code workload:}.
  *
- * @param name the word behind {@code do:}
+ * @param name the value of the key {@code do} in a scenario
  * @param doc what it does, in one line without a full stop
  * @param arguments a record whose components are annotated with {@link Param}
  * @param message the message that the node receives from the client

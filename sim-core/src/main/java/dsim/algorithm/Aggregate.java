@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What several metrics, checks and roles of a run are computed from. It exists once in each run and receives every event before
+ * State that several metrics, checks and roles of a run share. It exists once in each run and receives every event before
  * they do.
  *
  * @param <S> collects the events

@@ -87,7 +87,7 @@ public final class Algorithm<C extends Record, M, T> {
     /**
      * Begins a description.
      *
-     * @param name the word behind {@code run:}
+     * @param name the value of the key {@code run} in a scenario
      * @param config a record whose components are annotated with {@link Param}
      * @param messages the sealed interface or the record of all messages
      * @param actor creates the actors of a group
@@ -111,7 +111,7 @@ public final class Algorithm<C extends Record, M, T> {
         return named(name, config, messages, perGroup);
     }
 
-    /** The word behind {@code run:}. */
+    /** Returns the name by which the key {@code run} of a scenario selects this algorithm. */
     public String name() {
         return parts.name;
     }
@@ -147,7 +147,7 @@ public final class Algorithm<C extends Record, M, T> {
         return assumptions;
     }
 
-    /** Its corrections, the oldest first. */
+    /** Returns the declared corrections of this algorithm, the oldest first. */
     public ImmutableList<Revision> revisions() {
         return revisions;
     }
@@ -156,7 +156,7 @@ public final class Algorithm<C extends Record, M, T> {
         return parts.actor.apply(group);
     }
 
-    /** How messages travel between nodes of a configuration. Equal configurations get the same object. */
+    /** Returns the transport of the nodes that have a configuration. Equal configurations get the same object. */
     public Transport<M> transport(C config) {
         return parts.transport.apply(config);
     }
@@ -326,13 +326,13 @@ public final class Algorithm<C extends Record, M, T> {
             this.transport = any -> datagrams;
         }
 
-        /** What the algorithm achieves, in one line without a full stop. */
+        /** Sets the purpose of the algorithm, in one line without a full stop. */
         public Builder<C, M, T> summary(String text) {
             summary = text;
             return this;
         }
 
-        /** The shortest {@code nodes:} section that runs it, where seven nodes of it alone do not make sense. */
+        /** Sets the {@code nodes:} section that {@code explain} shows. The default is a group of seven nodes. */
         public Builder<C, M, T> example(String yaml) {
             example = yaml;
             return this;
@@ -374,7 +374,7 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** How messages travel; by default as datagrams that {@link RecordTransport} encodes. */
+        /** Sets the transport of the messages. By default they are datagrams that {@link RecordTransport} encodes. */
         public Builder<C, M, T> transport(Function<C, Transport<M>> byConfig) {
             transport = byConfig;
             return this;
@@ -392,13 +392,13 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** Its nodes only open connections and accept none. */
+        /** Declares that the nodes only open connections, and accept none. */
         public Builder<C, M, T> client() {
             isListening = false;
             return this;
         }
 
-        /** Its nodes are idle until nodes of another algorithm send them something. */
+        /** Declares that the nodes are idle until nodes of another algorithm send them something. */
         public Builder<C, M, T> server() {
             isServer = true;
             return this;
@@ -501,7 +501,7 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** As {@link #report}, for an observer that reads the aggregates of the metrics. */
+        /** Adds sections to the report like {@link #report}, from an observer that reads the shared aggregates. */
         public Builder<C, M, T> reportOfAggregates(String word, Function<SharedAggregates, ReportObserver> observer) {
             reportObservers.put(word, (run, aggregates) -> observer.apply(aggregates));
             return this;
@@ -523,13 +523,13 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** What theory predicts for a run; empty where its conditions are not met. */
+        /** Sets the predictions of theory for a run. Their list is empty where its conditions are not met. */
         public Builder<C, M, T> theory(Function<Deployment<C>, ImmutableList<String>> statements) {
             return observedTheory((run, shared) -> () -> statements.apply(run));
         }
 
         /**
-         * As {@link #theory}, where the conditions depend on what happens in the run.
+         * Sets predictions like {@link #theory}, whose conditions depend on what happens in the run.
          *
          * @param statements asks for its aggregates before the run; its result is read after the run
          */
@@ -539,13 +539,13 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** When client requests are done; by default as {@link RequestTracker#ofOperations} decides. */
+        /** Sets the tracker that decides when a client request is done. The default is {@link RequestTracker#ofOperations}. */
         public Builder<C, M, T> requests(Supplier<RequestTracker> perRun) {
             requests = Optional.of(perRun);
             return this;
         }
 
-        /** What a lost message may add to a metric in seconds. The intervals of sweeps with loss allow for it. */
+        /** Declares the time that a lost message may add to a metric whose unit is seconds. The intervals of sweeps with loss allow for it. */
         public Builder<C, M, T> timeout(String metric, Function<C, Duration> timeout) {
             timeouts.put(metric, timeout);
             return this;
@@ -592,7 +592,7 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** The description. */
+        /** Returns the finished description of the algorithm. */
         public Algorithm<C, M, T> build() {
             return new Algorithm<>(this);
         }

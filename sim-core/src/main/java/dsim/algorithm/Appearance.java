@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * How a node looks in the player and in animations: a label, and optional parts. Immutable; a method with parameters returns a copy
+ * The look of a node in the player and in animations: a label, and optional parts. Immutable; a method with parameters returns a copy
  * with that part, and the one without returns the part.
  *
  * <pre>{@code
@@ -86,7 +86,7 @@ public final class Appearance {
         return group;
     }
 
-    /** As {@link #group(String)}, for a state that should stand out as wrong. */
+    /** Assigns a colour like {@link #group(String)}, and highlights the state as wrong. */
     public Appearance wrong(String words) {
         Appearance copy = group(words);
         copy.isWrong = true;

@@ -7,13 +7,13 @@ import dsim.random.Seed;
 import java.util.Map;
 
 /**
- * What is known about a group of nodes before they start.
+ * The configuration and the nodes of a group, as known before they start.
  *
  * @param group its name
  * @param config its parameters
  * @param groups the addresses of all nodes that run the same algorithm, by the name of their group, in order
  * @param identities the identities that the scenario lists or draws, by address; empty if nodes are numbered by position
- * @param seed that of the run, for draws that all nodes must agree on
+ * @param seed the seed of the run, for draws that all nodes must agree on
  * @param <C> the configuration record
  */
 public record GroupContext<C>(

@@ -102,7 +102,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.command;
     }
 
-    /** The word behind {@code live} or {@code serve}. */
+    /** Returns the name of the subcommand of {@code live} or {@code serve}. */
     public String word() {
         return parts.word;
     }
@@ -143,7 +143,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.defaults.buildOrThrow();
     }
 
-    /** The parameters in which a host name stands for all its addresses. */
+    /** Returns the parameters in which a host name is replaced by all its addresses. */
     public ImmutableMap<String, Function<C, ImmutableList<Address>>> addressLists() {
         return parts.addressLists.buildOrThrow();
     }
@@ -175,7 +175,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
     }
 
     /**
-     * Creates the storage of the first node of the main group, if the command has one of its own.
+     * Creates the storage of the first node of the main group, if the command replaces the algorithm's storage.
      *
      * @param directory the working directory of the user
      * @throws IllegalArgumentException if the stored data do not suit the options; the message is shown to the user
@@ -248,7 +248,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
             return scenario((given, now) -> yaml.apply(given));
         }
 
-        /** As {@link #scenario(Function)}, where the scenario depends on the date or the time zone. */
+        /** Sets a scenario like {@link #scenario(Function)}, which depends on the date or the time zone. */
         public Builder<C, M, O> scenario(BiFunction<O, ZonedDateTime, String> yaml) {
             scenario = yaml;
             return this;
@@ -275,7 +275,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
             return this;
         }
 
-        /** Replaces each host name in a list by all its addresses before the run, for names that stand for several peers. */
+        /** Replaces each host name in a list by all its addresses before the run, for names that resolve to several peers. */
         public Builder<C, M, O> everyAddress(String parameter, Function<C, ImmutableList<Address>> value) {
             addressLists.put(parameter, value);
             return this;
@@ -288,7 +288,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         }
 
         /**
-         * For nodes that announce where they listen. Peers cannot connect to {@code 0.0.0.0}, so it is replaced by the interface
+         * Declares that the nodes announce the address at which they listen. Peers cannot connect to {@code 0.0.0.0}, so it is replaced by the interface
          * towards the remote endpoint.
          */
         public Builder<C, M, O> announcingAddress() {
@@ -296,7 +296,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
             return this;
         }
 
-        /** When the further groups of the scenario listen at the IP address of the main one, and not on loopback. */
+        /** Sets the condition under which the other groups of the scenario listen at the IP address of the main one, and not on loopback. */
         public Builder<C, M, O> sharingHost(Predicate<C> when) {
             isSharingHost = when;
             return this;
@@ -332,7 +332,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         }
 
         /**
-         * Gives the first node of the main group a storage of real data, in place of that of the algorithm.
+         * Gives the first node of the main group a storage of real data, in place of the algorithm's storage.
          *
          * @param factory has the options and the working directory; its exceptions are described at {@link LiveMode#storage}
          */

@@ -35,7 +35,7 @@ public interface LiveModel extends TraceSink {
         return true;
     }
 
-    /** How often the network is crossed from a request to its answer: 2, or 4 if each request opens a TCP connection. */
+    /** Returns the number of one-way trips from a request to its answer: 2, or 4 if each request opens a TCP connection. */
     default int crossingsPerAnswer() {
         return 2;
     }

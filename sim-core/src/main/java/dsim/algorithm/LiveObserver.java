@@ -24,14 +24,14 @@ public interface LiveObserver extends ReportObserver {
     }
 
     /**
-     * How far a run has come.
+     * The progress of a run.
      *
      * @param share the part that is done, from 0 to 1; 0 for work without an end, which is shown on terminals only
      * @param text what is shown to the user, such as {@code 3.1 of 5.0 MB, 12.4 MB/s, 1 s left}
      */
     record WorkDone(double share, String text) {}
 
-    /** How far the run has come, if it can say so. Asked often. */
+    /** Returns the progress of the run, or nothing if it is unknown. Asked often. */
     default Optional<WorkDone> progress() {
         return Optional.empty();
     }

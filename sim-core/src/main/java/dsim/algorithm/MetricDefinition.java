@@ -5,21 +5,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A number that a scenario may name.
+ * A metric that scenarios can name in {@code measure:} and {@code expect:}.
  *
  * @param name as it is written, such as {@code messages.sent}
  * @param doc what it counts or measures, in one line
  * @param unit of {@link Metric#value()}
- * @param metric makes a new one for each run, from what the metrics of that run look at together
+ * @param metric creates the metric of a run, from the shared aggregates of that run
  */
 public record MetricDefinition(String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric) {
 
-    /** A metric with its own trace sink. */
+    /** Creates the definition of a metric that receives the events itself, and uses no aggregate. */
     public MetricDefinition(String name, String doc, Unit unit, Supplier<Metric> metric) {
         this(name, doc, unit, views -> metric.get());
     }
 
-    /** What one of it is. Bounds on durations, ratios and sizes have to be written with a unit. */
+    /** The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit. */
     public enum Unit {
         COUNT(""),
         NANOSECONDS("ns"),

@@ -36,7 +36,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Param {
 
-    /** What the parameter means: at most ten words where possible, no full stop. */
+    /** Returns the description of the parameter: at most ten words where possible, no full stop. */
     String value();
 
     /** The value where none is given, as it would be written. Without one the parameter is required, unless it is optional. */
@@ -51,7 +51,7 @@ public @interface Param {
     /** The word for an empty {@code Optional}, such as {@code never}; also its default if {@link #byDefault()} is empty. */
     String absent() default "";
 
-    /** How a number is written. */
+    /** The unit in which scenarios and options give the number. */
     Unit unit() default Unit.NONE;
 
     /** Whether all groups of a scenario that run the algorithm need the same value. */
@@ -75,7 +75,7 @@ public @interface Param {
     /** Whether help and lists leave the parameter out. It is read like any other. */
     boolean hidden() default false;
 
-    /** How a number is written. */
+    /** The unit in which scenarios and options give the number. */
     enum Unit {
         /** A plain number. */
         NONE,

@@ -5,7 +5,7 @@ package dsim.algorithm;
 public interface ProgressListener {
 
     /**
-     * Reports progress. Call it at least once a second.
+     * Receives the progress of a long computation. Call it at least once a second.
      *
      * @param share the part that is done, from 0 to 1
      * @return whether to continue; false after Ctrl-C

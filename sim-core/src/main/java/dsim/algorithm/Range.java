@@ -1,7 +1,7 @@
 package dsim.algorithm;
 
 /**
- * One value, or anything between two, equally likely. Written {@code 5ms..20ms}.
+ * A single value, or a uniform distribution between two values. Written {@code 5ms..20ms}.
  *
  * @param low the least, itself included
  * @param high the greatest, itself included; not less than {@code low}
@@ -9,7 +9,7 @@ package dsim.algorithm;
 public record Range<T extends Comparable<T>>(T low, T high) {
 
     /**
-     * A range.
+     * Creates a range.
      *
      * @throws IllegalArgumentException if it is reversed
      */

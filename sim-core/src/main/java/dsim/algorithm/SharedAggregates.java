@@ -34,7 +34,7 @@ public final class SharedAggregates {
         return ImmutableList.copyOf((List<NodeGroup<C>>) groups.apply(config));
     }
 
-    /** The only one of its kind in this run. */
+    /** Returns this run's instance of an aggregate, and creates it at the first call. */
     @SuppressWarnings("unchecked") // it was created by the same aggregate
     public <S extends TraceSink> S of(Aggregate<S> aggregate) {
         S sink = (S) sinks.get(aggregate);
@@ -45,7 +45,7 @@ public final class SharedAggregates {
         return sink;
     }
 
-    /** All that were asked for. */
+    /** Returns all aggregates that have been created so far. */
     public ImmutableList<TraceSink> all() {
         return ImmutableList.copyOf(sinks.values());
     }

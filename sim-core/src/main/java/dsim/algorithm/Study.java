@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
  * <p>Its options are the components of a record. {@link Param} says how each is written; {@code numberOfPeers} is {@code
  * --number-of-peers}. All studies also have {@code --html}, {@code --csv}, {@code --json} and {@code --jobs}.
  *
- * @param word the word behind {@code measure}
+ * @param word the name of the subcommand of {@code measure}
  * @param summary what it measures, in one line without a full stop
  * @param options a record whose components are annotated with {@link Param}; an {@link IllegalArgumentException} of its
  *     constructor is shown to the user

@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A command of its own, {@code dsim WORD}, that prepares or examines files and runs no nodes. Its options are declared like those
+ * A top-level command, {@code dsim WORD}, that prepares or examines files and runs no nodes. Its options are declared like those
  * of a {@link Study}; it also has {@code --json}.
  *
- * @param word the word behind {@code dsim}; begins with the name of the algorithm's folder, such as {@code torrent-make}
+ * @param word the name of the command; it begins with the name of the algorithm's folder, such as {@code torrent-make}
  * @param summary what it does, in one line without a full stop
  * @param options a record whose components are annotated with {@link Param}
  * @param action does the work
  */
 public record Tool<O extends Record>(String word, String summary, Class<O> options, Action<O> action) {
 
-    /** What a tool does. */
+    /** The code that a tool runs. */
     @FunctionalInterface
     public interface Action<O> {
 

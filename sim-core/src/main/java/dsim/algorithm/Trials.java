@@ -30,7 +30,7 @@ public interface Trials {
     ImmutableMap<String, Measurement> simulate(String yaml, String... overrides);
 
     /**
-     * As {@link #simulate} for one metric, which is faster: the run computes no other metrics and no digest.
+     * Simulates a scenario for one metric. This is faster than {@link #simulate}: the run computes no other metrics and no digest.
      *
      * @throws IllegalArgumentException also if the scenario has no such metric
      */

@@ -3,13 +3,13 @@ package dsim.check;
 import com.google.common.base.Ascii;
 import dsim.actor.Address;
 
-/** A request of a client, and what has become of it so far. */
+/** A request of a client, with its outcome so far. */
 public final class ClientRequest {
 
-    /** What has become of a request. */
+    /** The outcome of a request. */
     public enum Outcome {
         DONE,
-        /** It was turned down and has no effect. */
+        /** The request was rejected, and has no effect. */
         REFUSED,
         /** It may or may not have taken effect. */
         UNANSWERED;
@@ -32,7 +32,7 @@ public final class ClientRequest {
         this.message = message;
     }
 
-    /** When the client makes it, in nanoseconds since the run began. */
+    /** Returns the time of the request, in nanoseconds since the run began. */
     public long atNanos() {
         return atNanos;
     }

@@ -26,7 +26,7 @@ public interface Condition extends TraceSink {
         return says();
     }
 
-    /** What the condition has examined so far. If it is empty, the condition counts as having examined enough. */
+    /** Returns what the condition has examined so far. If the result is empty, the condition counts as having examined enough. */
     default Optional<Judged> judged() {
         return Optional.empty();
     }
@@ -37,7 +37,7 @@ public interface Condition extends TraceSink {
     }
 
     /**
-     * The same condition with a count of what it has {@linkplain #judged examined}.
+     * Returns this condition with a count of what it has {@linkplain #judged examined}.
      *
      * @param noun the name of one case, such as {@code term}
      * @param count how many cases could have made the condition false so far
@@ -54,7 +54,7 @@ public interface Condition extends TraceSink {
     }
 
     /**
-     * The same condition as one about all of some nodes. A running node is {@linkplain Judged#leftOut left out} from its start
+     * Returns this condition as one about all of the given nodes. A running node is {@linkplain Judged#leftOut left out} from its start
      * until it emits an observation that makes it known to the condition.
      *
      * @param entry selects these observations
@@ -78,7 +78,7 @@ public interface Condition extends TraceSink {
         return ImmutableList.of();
     }
 
-    /** The same condition with these {@link #involved()} nodes. */
+    /** Returns this condition with the given {@link #involved()} nodes. */
     default Condition involving(Supplier<? extends Collection<Address>> nodes) {
         return new ForwardingCondition(this, next -> next.involving(nodes)) {
             @Override
@@ -97,7 +97,7 @@ public interface Condition extends TraceSink {
     }
 
     /**
-     * A condition on what an aggregate has seen.
+     * Returns a condition on a state, to which it passes the events.
      *
      * @param explanation see {@link #explanation()}
      */
@@ -105,13 +105,13 @@ public interface Condition extends TraceSink {
         return of(state, holds, explanation, any -> Optional.empty());
     }
 
-    /** As {@link #of(TraceSink, Predicate, Function)}, where the explanation may be about a node. */
+    /** Returns a condition on a state that receives its events, with an explanation that may be about a node. */
     static <S extends TraceSink> Condition of(
             S state, Predicate<S> holds, Function<S, String> explanation, Function<S, Optional<Address>> node) {
         return of(state, state, holds, explanation, node);
     }
 
-    /** As {@link #of(TraceSink, Predicate, Function, Function)}, where the aggregate is shared and receives the events itself. */
+    /** Returns a condition on a shared aggregate. It passes no events on, since the aggregate receives them itself. */
     static <S extends TraceSink> Condition reading(
             S state, Predicate<S> holds, Function<S, String> explanation, Function<S, Optional<Address>> node) {
         return of(event -> {}, state, holds, explanation, node);

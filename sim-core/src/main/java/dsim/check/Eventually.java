@@ -60,7 +60,7 @@ public final class Eventually implements Expectation {
     private @Nullable Verdict incomplete;
 
     /**
-     * A check.
+     * Creates a check.
      *
      * @param within the deadline; empty: the end of the run
      * @param calmAt when the last planned fault is over; only {@link Trigger#CALM} depends on it

@@ -5,7 +5,7 @@ import dsim.actor.Address;
 import java.util.stream.Collectors;
 
 /**
- * What a check has examined. It is the evidence of a check that passes.
+ * The cases that a check has examined. They are the evidence of a check that passes.
  *
  * @param count how many cases could have made the check fail
  * @param noun the name of one case, such as {@code node}, {@code sample} or {@code operation}

@@ -23,7 +23,7 @@ public record Measurement(
         ImmutableMap<String, Double> parts,
         ImmutableList<Address> leftOut) {
 
-    /** Nothing has been measured. */
+    /** The state of a metric without samples. */
     public static final Measurement NONE = new Measurement(0, OptionalDouble.empty(), false, ImmutableMap.of());
 
     /** A state that leaves out no node. */
@@ -36,12 +36,12 @@ public record Measurement(
         this(samples, value, !parts.isEmpty(), parts);
     }
 
-    /** One number. */
+    /** Returns a state with a single number. */
     public static Measurement of(long samples, double value) {
         return of(samples, value, ImmutableMap.of());
     }
 
-    /** One number and the named numbers that belong to it. */
+    /** Returns a state with a number and its named parts. */
     public static Measurement of(long samples, double value, ImmutableMap<String, Double> parts) {
         return new Measurement(samples, OptionalDouble.of(value), parts);
     }
@@ -56,7 +56,7 @@ public record Measurement(
                 ImmutableMap.copyOf(Maps.transformValues(counts, Long::doubleValue)));
     }
 
-    /** The same state with these {@link #leftOut} nodes. */
+    /** Returns this state with the given {@link #leftOut} nodes. */
     public Measurement without(Iterable<Address> nodes) {
         return new Measurement(samples, value, isParted, parts, ImmutableList.copyOf(nodes));
     }

@@ -120,7 +120,7 @@ public final class MessageCounts implements TraceSink {
         return Math.max(0, sent + duplicated - delivered - dropped);
     }
 
-    /** How many more messages have arrived than were sent: from other programs, or as parts of one write to a stream. */
+    /** Returns the number of arrivals beyond the sent messages: from other programs, or as parts of one write to a stream. */
     public long surplus() {
         return Math.max(0, delivered + dropped - sent - duplicated);
     }

@@ -15,7 +15,7 @@ public final class Property {
 
     private Property() {}
 
-    /** What a node reports for these conditions. */
+    /** An observation that these conditions examine. */
     public sealed interface Event extends Observation {
 
         /** The line of output that the event was read from, which explanations quote; empty if there is none. */
@@ -56,7 +56,7 @@ public final class Property {
         }
     }
 
-    /** As {@link Decided}, where threads of one node stand for the processes of the algorithm. */
+    /** A {@link Decided} of a thread, for a node whose threads are the processes of the algorithm. */
     public record DecidedBy(String thread, Decided decision) implements Event {
 
         @Override
@@ -70,7 +70,7 @@ public final class Property {
         }
     }
 
-    /** As {@link Delivered}, where threads of one node stand for the processes of the algorithm. */
+    /** A {@link Delivered} of a thread, for a node whose threads are the processes of the algorithm. */
     public record DeliveredBy(String thread, Delivered delivery) implements Event {
 
         @Override

@@ -147,12 +147,12 @@ public final class Requests implements TraceSink {
                 .judging("request", all::size);
     }
 
-    /** Such as {@code 2 done, 0 refused, 1 unanswered}. */
+    /** Returns the counts of the outcomes as text, such as {@code 2 done, 0 refused, 1 unanswered}. */
     public String summary() {
         return all.isEmpty() ? "no client has made a request" : summary(outcomes::count);
     }
 
-    /** As {@link #summary()}, for the counts of any number of runs. */
+    /** Returns the text of {@link #summary()} for given counts, such as the sums of many runs. */
     public static String summary(ToLongFunction<Outcome> count) {
         return Arrays.stream(Outcome.values())
                 .map(outcome -> Numbers.grouped(count.applyAsLong(outcome)) + " " + outcome)

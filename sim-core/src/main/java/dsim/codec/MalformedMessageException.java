@@ -6,7 +6,7 @@ public class MalformedMessageException extends Exception {
     private static final long serialVersionUID = 1;
 
     /**
-     * An exception.
+     * Creates an exception for bytes that are no valid message.
      *
      * @param message a clause without a full stop that names the position, such as {@code "tag 7 where Ballot has 3 types"}
      */

@@ -4,7 +4,7 @@ import dsim.actor.Address;
 import java.util.Optional;
 
 /**
- * How the messages of a protocol are transmitted. Immutable, and shared by nodes; the state of a connection is in its
+ * The encoding of a protocol's messages, and whether they travel as datagrams or on a stream. Immutable, and shared by nodes; the state of a connection is in its
  * {@link Codec}.
  *
  * @param <M> the message type

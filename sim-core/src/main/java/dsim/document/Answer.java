@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import java.util.Arrays;
 
 /**
- * What a reader wants to know from a report. Every format has its sentences. The short form for a terminal consists of the title, the
+ * The main results of a report, which its short form shows. Every format has its sentences. The short form for a terminal consists of the title, the
  * answer, the warnings and the verdict; a report without an answer has no short form.
  *
  * @param sentences plain and complete, each with its full stop; in JSON the list {@code answer}

@@ -33,7 +33,7 @@ public record Axis(String label, boolean isLog, OptionalDouble from, OptionalDou
         return new Axis(label, true, OptionalDouble.empty(), OptionalDouble.empty());
     }
 
-    /** The same axis, showing at least this range. */
+    /** Returns this axis, extended to show at least this range. */
     public Axis holding(double low, double high) {
         return new Axis(label, isLog, OptionalDouble.of(low), OptionalDouble.of(high));
     }

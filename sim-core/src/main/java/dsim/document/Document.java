@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A report. Every printer shows the same numbers, with two exceptions that keep texts short and JSON stable: entries with an empty
+ * A report: a title, a verdict and sections, independent of the format in which it is printed. Every printer shows the same numbers, with two exceptions that keep texts short and JSON stable: entries with an empty
  * key is left out of JSON, and entries with an empty label, heading or title is left out for people.
  *
  * @param title one line
  * @param status the verdict in one word; {@link Status#NONE} if the report judges nothing
  * @param summary the verdict in a sentence without a full stop; may be empty
  * @param sections in the order in which they are read
- * @param data the observations behind the report, a row for each: the whole of CSV, and a list in JSON
+ * @param data the observations that the report is based on, a row for each: the whole of CSV, and a list in JSON
  * @param next commands to run next, the most useful first
  */
 public record Document(

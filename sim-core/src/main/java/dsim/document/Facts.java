@@ -3,7 +3,7 @@ package dsim.document;
 import com.google.common.collect.ImmutableList;
 
 /**
- * Named values.
+ * A section of a report that lists named values.
  *
  * @param key see {@link Section#key}
  * @param title see {@link Section#title}

@@ -12,10 +12,10 @@ import java.util.List;
  */
 public record GraphDiagram(String title, List<Node> nodes) implements Section {
 
-    /** What is known of a node. */
+    /** The state of a node in the graph. */
     public enum State {
         ALIVE,
-        /** Its links are the last ones that it had. */
+        /** The links of such a node are the last ones that it had. */
         DEAD,
         /** It belongs to another process, so only some of its links are known. */
         REMOTE

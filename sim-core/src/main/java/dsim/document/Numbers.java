@@ -30,7 +30,7 @@ public final class Numbers {
         return grouped(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** As {@link #fixed}, with commas between thousands, such as {@code 1,364}. */
+    /** Formats a number like {@link #fixed}, with commas between thousands, such as {@code 1,364}. */
     public static String grouped(double value, int decimals) {
         StringBuilder text = new StringBuilder(fixed(value, decimals));
         int end = decimals == 0 ? text.length() : text.indexOf(".");
@@ -42,7 +42,7 @@ public final class Numbers {
     }
 
     /**
-     * With that many digits after the point, such as {@code 2.50}. Zero has no sign; what is no number is {@code –}, what
+     * Formats a number with a given number of digits after the point, such as {@code 2.50}. Zero has no sign; what is no number is {@code –}, what
      * has no bound {@code ∞}.
      *
      * @param decimals 0 or more
@@ -56,7 +56,7 @@ public final class Numbers {
     }
 
     /**
-     * With that many significant digits and without closing zeros, such as {@code 0.0125}, {@code 1500}, {@code 3e-7}: with
+     * Formats a number with a given number of significant digits and no trailing zeros, such as {@code 0.0125}, {@code 1500}, {@code 3e-7}: with
      * an exponent of ten below 0.00001 and from 10<sup>15</sup> on.
      *
      * @param digits 1 or more
@@ -65,7 +65,7 @@ public final class Numbers {
         return significant(value, new MathContext(digits, RoundingMode.HALF_EVEN));
     }
 
-    /** With as few digits as give the same binary number when they are read back: for programs. */
+    /** Formats a number with the fewest digits that are parsed to the same {@code double} again. */
     public static String exact(double value) {
         if (value == (int) value) {
             return Integer.toString((int) value);

@@ -10,6 +10,6 @@ public sealed interface Section
      */
     String key();
 
-    /** The heading. Facts and paragraphs may do without one; other sections without one are not shown to people. */
+    /** Returns the heading of this section. Facts and paragraphs may do without one; other sections without one are not shown to people. */
     String title();
 }

@@ -22,7 +22,7 @@ public record Series(
         ImmutableDoubleArray low,
         ImmutableDoubleArray high) {
 
-    /** How data are drawn. */
+    /** The way in which a series is drawn. */
     public enum Shape {
 
         /** Marks. */

@@ -63,7 +63,7 @@ public record SpaceTime(
      */
     public record Mark(long atNanos, int event, boolean isFailure, String label, String text) {}
 
-    /** The same diagram without a player, with another title, and a mark before all others. */
+    /** Returns this diagram without a player, with another title, and a mark before all others. */
     public SpaceTime with(String heading, Mark first) {
         return new SpaceTime(
                 heading,

@@ -20,7 +20,7 @@ public enum Status implements Value {
     /** The report judges nothing. */
     NONE;
 
-    /** In lower case, as JSON has it. */
+    /** Returns the name in lower case, as it is written in JSON. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

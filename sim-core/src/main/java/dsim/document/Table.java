@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A table.
+ * A section of a report with columns and rows.
  *
  * @param key see {@link Section#key}; in JSON the section is a list with an object for each row
  * @param title see {@link Section#title}

@@ -32,7 +32,7 @@ public record Timeline(
     public record Span(String lane, double from, double to, String kind) {}
 
     /**
-     * An instant.
+     * A labelled instant on a timeline.
      *
      * @param kind of what happens, as the legend names it
      */

@@ -21,14 +21,14 @@ public sealed interface Value
                 Status,
                 Command {
 
-    /** No value. Shown as {@code –}, in JSON as null. */
+    /** The value of an empty cell or an unknown fact. Shown as {@code –}, in JSON as null. */
     Value NONE = new Quantity(Double.NaN, 0, "");
 
-    /** Words. Control characters may be in it: printers escape them. */
+    /** A text. Control characters may be in it: printers escape them. */
     record Text(String text) implements Value {}
 
     /**
-     * Words that a web page links to a file in its own directory. Other formats have only the words.
+     * A text that a web page links to a file in its own directory. Other formats have only the words.
      *
      * @param file the name of the file, without a directory
      */
@@ -37,7 +37,7 @@ public sealed interface Value
     /**
      * A number.
      *
-     * @param value NaN: there is none
+     * @param value NaN if the number is unknown
      * @param decimals digits shown after the point
      * @param unit such as {@code bytes}; may be empty
      */
@@ -85,7 +85,7 @@ public sealed interface Value
      */
     record Fields(Supplier<Map<String, ?>> members) implements Value {
 
-        /** A section that contains nothing else. */
+        /** Returns a section that contains only these fields. */
         public Section asSection() {
             return Facts.of("", "", new Facts.Fact("", "", this));
         }
@@ -113,7 +113,7 @@ public sealed interface Value
         return new Quantity(count, 0, "");
     }
 
-    /** A number without a unit, shown with so many digits after the point. */
+    /** Returns a number without a unit, shown with the given number of digits after the point. */
     static Value of(double value, int decimals) {
         return new Quantity(value, decimals, "");
     }

@@ -62,7 +62,7 @@ public enum FaultKind {
             "a single message takes longer",
             "{delay: {message: p1->p2 Election#1, by: 300ms}}");
 
-    /** What a fault acts on. */
+    /** The part of a system that a fault acts on. */
     public enum Scope {
         NODES,
         LINKS,

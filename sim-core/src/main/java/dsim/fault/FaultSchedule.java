@@ -29,7 +29,7 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
         }
     }
 
-    /** When the last fault is over. One without a duration is over when it begins. */
+    /** Returns the time at which the last fault is over. A fault without a duration is over when it begins. */
     public Duration end() {
         return entries.stream()
                 .map(entry -> entry.at().plus(entry.lasting().orElse(Duration.ZERO)))

@@ -6,7 +6,7 @@ import dsim.actor.Address;
 /** The nodes that a fault affects. Resolved when the fault begins, since a role may have another holder by then. */
 public sealed interface Target {
 
-    /** These nodes. */
+    /** A fixed list of nodes. */
     record Nodes(ImmutableList<Address> addresses) implements Target {}
 
     /** The nodes that hold a role such as {@code leader}. */

@@ -15,7 +15,7 @@ public record LiveSummary(Reason reason, Duration duration, ImmutableList<NodeFa
 
     /** Why a live run ended. */
     public enum Reason {
-        /** Its time limit was reached. */
+        /** The time limit of the run was reached. */
         TIME_OVER,
         /** It was stopped. */
         STOPPED,

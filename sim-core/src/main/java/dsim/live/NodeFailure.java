@@ -10,7 +10,7 @@ package dsim.live;
  */
 public record NodeFailure(String node, long atNanos, Object during, Throwable cause) {
 
-    /** What happened, in a sentence without a full stop. */
+    /** Returns the description of the failure, as a sentence without a full stop. */
     public String message() {
         return "the actor of " + node + " threw " + cause + " while it handled " + during;
     }

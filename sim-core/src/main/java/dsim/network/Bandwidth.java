@@ -16,7 +16,7 @@ import java.time.Duration;
  */
 public record Bandwidth(long bitsPerSecond, long waitNanosMax, boolean isFair) {
 
-    /** 1 Pbit/s. */
+    /** The largest bandwidth, 1 Pbit/s. */
     public static final long MAX_BITS_PER_SECOND = 1_000_000_000_000_000L;
 
     /** 1 GiB, the largest size of a message. */

@@ -17,12 +17,12 @@ public class DeliveryTimes {
         return copies;
     }
 
-    /** When the message arrives, in nanoseconds of true time. Undefined without copies. */
+    /** Returns the arrival time of the message, in nanoseconds of true time. Undefined without copies. */
     public long first() {
         return first;
     }
 
-    /** When the second copy arrives, which may be before the first. Undefined with fewer than two copies. */
+    /** Returns the arrival time of the second copy, which may be before the first. Undefined with fewer than two copies. */
     public long second() {
         return second;
     }

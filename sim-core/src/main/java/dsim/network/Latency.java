@@ -52,7 +52,7 @@ public sealed interface Latency {
         return exponential(Duration.ZERO, mean);
     }
 
-    /** Normal. Negative values become 1 ns, so the mean should be several deviations above 0. */
+    /** Returns a normally distributed latency. Negative values become 1 ns, so the mean should be several deviations above 0. */
     static Latency normal(Duration mean, Duration deviation) {
         return new Normal(nanos(mean), nanos(deviation));
     }
@@ -161,7 +161,7 @@ public sealed interface Latency {
     }
 
     /**
-     * Lognormal.
+     * A latency with a lognormal distribution.
      *
      * @param sigma the standard deviation of the logarithm
      */
@@ -207,7 +207,7 @@ public sealed interface Latency {
     }
 
     /**
-     * One of several values.
+     * A latency that is drawn from a list of values.
      *
      * @param sortedNanos in ascending order
      */

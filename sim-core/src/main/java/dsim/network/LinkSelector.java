@@ -35,7 +35,7 @@ public sealed interface LinkSelector {
     @Override
     String toString();
 
-    /** One direction. */
+    /** The links from one set of nodes to another. */
     record OneWay(NodeSet from, NodeSet to) implements LinkSelector {
 
         @Override
@@ -54,7 +54,7 @@ public sealed interface LinkSelector {
         }
     }
 
-    /** Both directions. */
+    /** The links between two sets of nodes, in both directions. */
     record Between(NodeSet some, NodeSet others) implements LinkSelector {
 
         @Override
@@ -74,7 +74,7 @@ public sealed interface LinkSelector {
         }
     }
 
-    /** Between blocks. */
+    /** The links between nodes of different blocks. */
     record Across(ImmutableList<NodeSet> blocks) implements LinkSelector {
 
         /** Checks the blocks. */

@@ -6,7 +6,7 @@ public sealed interface Loss {
     /** The share of lost messages in the long run, 0 to 1. */
     double share();
 
-    /** No loss. */
+    /** Returns the model of a link that loses nothing. */
     static Loss none() {
         return independent(0);
     }

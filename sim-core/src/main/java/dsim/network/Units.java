@@ -11,7 +11,7 @@ public final class Units {
 
     private Units() {}
 
-    /** Such as {@code 250ms}, {@code -1.5s} or {@code 2min}. */
+    /** Formats a duration, such as {@code 250ms}, {@code -1.5s} or {@code 2min}. */
     public static String duration(long nanos) {
         long size = Math.abs(nanos);
         if (nanos == 0) {

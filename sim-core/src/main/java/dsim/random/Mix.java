@@ -20,7 +20,7 @@ public final class Mix {
         return (z ^ z >>> 32) * ROUND;
     }
 
-    /** The hash. Each bit of the state affects each bit of it. */
+    /** Returns the hash of all that was added. Each bit of the state affects each bit of it. */
     public static long finish(long state) {
         long y = (state ^ state >>> 30) * 0xbf58476d1ce4e5b9L;
         long z = (y ^ y >>> 27) * 0x94d049bb133111ebL;

@@ -36,7 +36,7 @@ public final class Seed implements Serializable {
      * Reads {@code 42}, {@code 0x2a} or {@code su:1234567}. The last one is a student's number: its text is hashed, so that
      * neighbours get seeds that are far apart.
      *
-     * @throws IllegalArgumentException if the text is none of these, or the number needs more than 64 bits
+     * @throws IllegalArgumentException if the text has none of these forms, or the number needs more than 64 bits
      */
     public static Seed parse(String text) {
         Matcher hexadecimal = HEXADECIMAL.matcher(text);
@@ -74,7 +74,7 @@ public final class Seed implements Serializable {
         return Long.hashCode(value);
     }
 
-    /** In decimal, without a sign: {@link #parse} reads it back. */
+    /** Returns the seed as an unsigned decimal number, which {@link #parse} accepts. */
     @Override
     public String toString() {
         return Long.toUnsignedString(value);

@@ -59,7 +59,7 @@ public record StreamKey(long hi, long lo) implements Key {
         return draw(hi, lo, index);
     }
 
-    /** As {@link #at}, but faster; for indexes that look random, such as the bits of another stream. */
+    /** Returns a draw like {@link #at}, but faster. It suits only indexes that look random, such as the bits of another stream. */
     @Override
     public long answer(long draw) {
         return Mix.finish(draw + lo);

@@ -23,7 +23,7 @@ public final class ActorFailedException extends RuntimeException {
         return node;
     }
 
-    /** When, in virtual time since the run began. */
+    /** Returns the time of the failure, in virtual time since the run began. */
     public Duration at() {
         return Duration.ofNanos(timeNanos);
     }

@@ -14,7 +14,7 @@ public final class LimitReachedException extends RuntimeException {
         this.timeNanos = timeNanos;
     }
 
-    /** When, in virtual time since the run began. */
+    /** Returns the time at which the limit was reached, in virtual time since the run began. */
     public Duration at() {
         return Duration.ofNanos(timeNanos);
     }

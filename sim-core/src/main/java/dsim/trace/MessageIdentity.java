@@ -35,7 +35,7 @@ public record MessageIdentity(Address from, Address to, String type, long number
      * Reads an identity.
      *
      * @param port of the nodes, which the text does not contain
-     * @throws IllegalArgumentException if the text is none
+     * @throws IllegalArgumentException if the text is not the identity of a message
      */
     public static MessageIdentity parse(String text, int port) {
         Matcher matcher = TEXT.matcher(text);

@@ -8,7 +8,7 @@ import dsim.actor.NamedMessage;
  *
  * @param type the name in reports, counts and faults, taken from the content
  * @param text the content for people, possibly shortened
- * @param digestType stands for the type in the digest, so that a better name leaves the digest as it is
+ * @param digestType replaces the type in the digest, so that a better name leaves the digest as it is
  */
 public record Payload(String type, String text, ByteString bytes, boolean isDatagram, String digestType)
         implements NamedMessage {

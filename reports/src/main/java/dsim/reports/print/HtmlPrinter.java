@@ -111,7 +111,7 @@ public final class HtmlPrinter {
         return print(document, PageProgram.NONE);
     }
 
-    /** As {@link #print(Document)}, with a program above the space-time diagram. */
+    /** Prints a document as a page, with a program above the space-time diagram. */
     public static String print(Document document, PageProgram program) {
         HtmlPrinter printer = new HtmlPrinter(diagram -> program.element()
                 + SpaceTimePage.element(diagram, program.script().isEmpty() ? Integer.MAX_VALUE : DIAGRAM_MAX));

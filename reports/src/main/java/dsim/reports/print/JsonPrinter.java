@@ -39,7 +39,7 @@ public final class JsonPrinter {
     }
 
     /**
-     * The document as maps, lists, strings, numbers and booleans; an empty {@link Optional} stands for null. Each section is a
+     * The document as maps, lists, strings, numbers and booleans; an empty {@link Optional} represents null. Each section is a
      * member with its key as name.
      */
     public static ImmutableMap<String, Object> object(Document document) {
@@ -212,7 +212,7 @@ public final class JsonPrinter {
         return json.append('\n').toString();
     }
 
-    /** As {@link #print(Object)}, but in one line without a line end. */
+    /** Prints a value as JSON, in one line without a line end. */
     public static String line(Object value) {
         StringBuilder json = new StringBuilder();
         print(value, "", "", json);

@@ -28,7 +28,7 @@ public final class PlainText {
         this(WIDTH);
     }
 
-    /** Creates an empty text whose lines have at most so many characters. */
+    /** Creates an empty text whose lines have a given maximum width. */
     public PlainText(int width) {
         this.lineWidth = width;
     }
@@ -98,7 +98,7 @@ public final class PlainText {
         return folded(line, indent, WIDTH);
     }
 
-    /** As {@link #folded(String, int)}, at any width that is greater than the indentation. */
+    /** Folds a text like {@link #folded(String, int)}, at any width that is greater than the indentation. */
     public static ImmutableList<String> folded(String line, int indent, int width) {
         ImmutableList.Builder<String> lines = ImmutableList.builder();
         String rest = escaped(line);
@@ -112,7 +112,7 @@ public final class PlainText {
         return lines.add(rest).build();
     }
 
-    /** Aligns cells. Each column is as wide as its widest cell; the last one is wrapped, beside the others or below them. */
+    /** Aligns cells in columns, and returns the lines. Each column is as wide as its widest cell; the last one is wrapped, beside the others or below them. */
     public static ImmutableList<String> columns(List<ImmutableList<String>> rows, int width) {
         if (rows.isEmpty()) {
             return ImmutableList.of();

@@ -1,7 +1,7 @@
 package dsim.reports.print;
 
 /**
- * How a document is printed as text.
+ * The settings for printing a document as text.
  *
  * @param width the greatest number of characters in a line, except in commands
  * @param isBrief whether only the short form is printed; see {@link dsim.document.Answer}

@@ -31,7 +31,7 @@ public final class DataText {
     }
 
     /**
-     * Reads values.
+     * Parses a text into a tally of its values.
      *
      * @param areWhole whether values must be integers
      * @throws MistakesException if the text contains anything but numbers &ge; 0, or no numbers

@@ -23,7 +23,7 @@ public final class Growth {
         return power(x, y).slope();
     }
 
-    /** The fit behind {@link #exponent}. */
+    /** Fits the power law whose slope {@link #exponent} returns. */
     public static Growth power(double[] x, double[] y) {
         if (x.length != y.length || Arrays.stream(x).distinct().count() < 2) {
             throw new IllegalArgumentException(
@@ -39,7 +39,7 @@ public final class Growth {
         return new Growth(line);
     }
 
-    /** The exponent. */
+    /** Returns the fitted exponent. */
     public double slope() {
         return line.getSlope();
     }

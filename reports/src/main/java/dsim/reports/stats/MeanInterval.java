@@ -25,7 +25,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
     /** With fewer exceptions, they may be far rarer than they seem. */
     private static final int EXCEPTIONS_SURE = 10;
 
-    /** What is known of a metric beforehand. */
+    /** The kind of values that a metric can have, which selects the method. */
     public enum Kind {
         /** Between 0 and 1. */
         SHARE,

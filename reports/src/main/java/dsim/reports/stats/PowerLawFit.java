@@ -56,7 +56,7 @@ public record PowerLawFit(PowerLaw law, long n, long tail, double distance) {
         return new PowerLawFit(candidate.law(), tally.n(), candidate.tail(), candidate.distance());
     }
 
-    /** The exponent. */
+    /** Returns the fitted exponent α. */
     public double alpha() {
         return law.alpha();
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Random faults. Each seed draws its own list of faults: each kind is enabled with probability ½, durations and intensities are
+ * The kinds and the period of the random faults of a scenario. Each seed draws its own list of faults: each kind is enabled with probability ½, durations and intensities are
  * log-uniform, so that weak and strong faults are equally frequent. All faults end within the window.
  *
  * @param kinds the possible kinds of faults; not empty

@@ -29,7 +29,7 @@ public record ConfiguredAlgorithm<C extends Record, M, T>(Algorithm<C, M, T> alg
         return algorithm.actor(new GroupContext<>(group, config, groups, identities));
     }
 
-    /** As {@link #actor(String, ImmutableMap, ImmutableMap)}, in a run with this seed. */
+    /** Returns the factory of a group's actors for a run with the given seed. */
     public ActorFactory<M, T> actor(
             Seed seed,
             String group,

@@ -62,7 +62,7 @@ public record Group(
         return numbers(name, addresses());
     }
 
-    /** As {@link #numbers()}, for the nodes of a group with this name. */
+    /** Returns the numbers like {@link #numbers()}, for the nodes of a group with this name. */
     public static ImmutableMap<Address, Integer> numbers(String name, ImmutableList<Address> nodes) {
         return Maps.toMap(
                 nodes,

@@ -17,7 +17,7 @@ public sealed interface Identity {
     record Drawn(ImmutableList<Range<Long>> ranges) implements Identity {}
 
     /**
-     * Explicit identities.
+     * Identities that the scenario lists one by one.
      *
      * @param nodes the distinct identities of the nodes, in order
      */

@@ -25,7 +25,7 @@ public record LinkChange(
         Optional<Order> order,
         Optional<Bandwidth> bandwidth) {
 
-    /** Changes nothing. */
+    /** The change that leaves a link as it is. */
     public static final LinkChange NONE = new LinkChange(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 

@@ -14,7 +14,7 @@ public final class RunMetrics {
 
     private static final Aggregate<MessageCounts> COUNTS = new Aggregate<>(MessageCounts::new);
 
-    /** All metrics. They read shared aggregates, which receive the events. */
+    /** The metrics that every run has. They read shared aggregates, which receive the events. */
     public static final ImmutableList<MetricDefinition> ALL = ImmutableList.of(
             count("messages.sent", "messages sent, including those to nodes that are down", MessageCounts::sent),
             count("messages.delivered", "copies delivered", MessageCounts::delivered),

@@ -180,7 +180,7 @@ public record Scenario(
                 .orElse(this);
     }
 
-    /** This scenario with the requests of its seed, behind the written ones, in place of the patterns of its workload. */
+    /** This scenario with the requests of its seed, after the written ones, in place of the patterns of its workload. */
     public Scenario withDrawnRequests() {
         return withWorkload(Stream.concat(
                         workload.stream().filter(action -> !action.isPattern()),

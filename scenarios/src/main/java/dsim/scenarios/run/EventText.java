@@ -84,7 +84,7 @@ public final class EventText {
         return join(identity.toString(), content(event));
     }
 
-    /** What a message contains, without its type: {@code term=4, index=0}. */
+    /** Returns the content of a message without its type, such as {@code term=4, index=0}. */
     public static String content(TraceEvent event) {
         if (event.subject() instanceof Payload payload) {
             return payload.text();

@@ -25,12 +25,12 @@ public final class FaultText {
         this.scenario = scenario;
     }
 
-    /** What a fault is to do, such as {@code the leader crashes for 3 s}. */
+    /** Describes a planned fault, such as {@code the leader crashes for 3 s}. */
     public String of(FaultSchedule.Entry entry) {
         return phrase(new FaultReport.Line(entry, OptionalLong.empty(), OptionalLong.empty(), 0, ""));
     }
 
-    /** What a fault has done, such as {@code p7 crashes for 3 s}. */
+    /** Describes the effect of a fault, such as {@code p7 crashes for 3 s}. */
     public String of(FaultReport.Line line) {
         return (line.affected() == 0 ? "planned, but without effect: " : "") + phrase(line);
     }

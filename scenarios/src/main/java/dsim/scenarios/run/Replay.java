@@ -66,7 +66,7 @@ public record Replay(
     }
 
     /**
-     * As {@link #of(RunRecord, Scenario, Optional, TraceSink...)}, for a log that may word its events differently.
+     * Replays a record, and compares it with a log that may word its events differently.
      *
      * @param isSameEvent compares a line of the log with a line of the replay
      */

@@ -70,7 +70,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     }
 
     /**
-     * As {@link #text(RunResult, long)}, with more about the program than its version.
+     * Returns the text of a record, with further fields that identify the build of dsim.
      *
      * @param origin the first fields: {@code dsim}, and any of {@code format}, {@code build}, {@code revisions} and {@code programs}
      */

@@ -84,7 +84,7 @@ public final class RunReport {
     private final List<String> warnings;
     private final List<Command> next = new ArrayList<>();
 
-    /** Where a run took place. */
+    /** The kind of host on which a run took place. */
     public enum World {
         SIMULATED("", "virtual"),
         LIVE("LIVE ", "real"),
@@ -563,7 +563,7 @@ public final class RunReport {
 
     // ---- words
 
-    /** Such as {@code 5.013 s}. */
+    /** Formats a time in seconds, such as {@code 5.013 s}. */
     public static String time(long nanos) {
         return Numbers.grouped(nanos / 1e9, 3) + " s";
     }
