@@ -53,6 +53,11 @@ public final class Channel {
         append(command, words);
     }
 
+    /** As {@link #send}, but ahead of what is deferred. */
+    public static void sendAhead(String command, Object... words) {
+        append(command, words);
+    }
+
     /** Lets an action send its commands just before the next other one. */
     public static void defer(Runnable sender) {
         sendDeferred();

@@ -68,6 +68,22 @@ public final class Clock {
         return monotonicOffset + read();
     }
 
+    /** The JDK measures how long it takes to open jars and to load classes. */
+    @Hook(
+            at = CALL,
+            of = "java/lang/System.nanoTime",
+            in = {
+                "java/lang/ClassLoader",
+                "java/net/URLClassLoader",
+                "java/util/zip/ZipFile",
+                "jdk/internal/module/ModulePath",
+                "jdk/internal/perf/PerfCounter"
+            },
+            firstEdition = 4)
+    public static long timeOfLoading() {
+        return 0;
+    }
+
     @Hook(at = CALL, of = "java/lang/System.currentTimeMillis")
     public static long currentTimeMillis() {
         return Math.floorDiv(epochOffset + read(), MILLISECOND);

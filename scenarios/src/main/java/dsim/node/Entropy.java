@@ -2,21 +2,13 @@ package dsim.node;
 
 import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.CALL;
-import static dsim.node.Hook.Place.ENTRY;
 import static dsim.node.Hook.Place.RESULT;
 
-import java.util.ArrayList;
-import java.util.List;
-
-/** Takes chance away from the operating system and the garbage collector. */
+/** Takes chance away from the operating system. */
 public final class Entropy {
 
-    /** Identity hashes are a counter, by {@code -XX:hashCode=3}. It is advanced beyond what booting needs, and then by the seed. */
+    /** Up to edition 3, identity hashes are one counter. It is advanced beyond what booting needs, and then by the seed. */
     private static final int FIRST_HASH = 1 << 13;
-
-    private static final long HEAP_BYTES = 256 << 20;
-
-    private static final List<Object> REFERENTS = new ArrayList<>();
 
     /** Two streams of SplitMix64, so that what a program draws does not change its schedule. */
     private static long choices;
@@ -29,12 +21,20 @@ public final class Entropy {
     public static void start(long seed) {
         choices = mix(seed);
         draws = mix(~seed);
+        if (Edition.isAtLeast(4)) {
+            return;
+        }
         processId = 1000 + choice(30_000);
         int first = FIRST_HASH + choice(1 << 15);
         int hash = 0;
         while (hash < first) {
             hash = System.identityHashCode(new Object());
         }
+    }
+
+    /** From edition 4, dsim numbers the processes. */
+    public static void setProcessId(int id) {
+        processId = id;
     }
 
     static long mix(long state) {
@@ -88,27 +88,6 @@ public final class Entropy {
     /** The JDK would write the seed to {@code /dev/random}. */
     @Hook(at = BODY, of = "sun/security/provider/NativePRNG$RandomIO.implSetSeed")
     public static void ignoreSeed() {}
-
-    /** Weak and soft references are never cleared. */
-    @Hook(at = ENTRY, of = "java/lang/ref/Reference.<init>(Ljava/lang/Object;Ljava/lang/ref/ReferenceQueue;")
-    public static void keep(Object referent) {
-        REFERENTS.add(referent);
-    }
-
-    @Hook(at = BODY, of = "sun/rmi/transport/GC.maxObjectInspectionAge")
-    public static long millisSinceCollection() {
-        return 0;
-    }
-
-    @Hook(at = BODY, of = "java/lang/Runtime.totalMemory")
-    public static long totalMemory() {
-        return HEAP_BYTES;
-    }
-
-    @Hook(at = BODY, of = "java/lang/Runtime.freeMemory")
-    public static long freeMemory() {
-        return HEAP_BYTES / 2;
-    }
 
     @Hook(at = BODY, of = "sun/management/VMManagementImpl.getProcessId")
     public static int processId() {

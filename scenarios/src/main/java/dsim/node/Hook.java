@@ -29,6 +29,9 @@ public @interface Hook {
         RESULT
     }
 
+    /** For {@link #in}: the classes of programs and their libraries. */
+    String PROGRAMS = "programs";
+
     Place at();
 
     /**
@@ -48,4 +51,10 @@ public @interface Hook {
 
     /** The last release of the JDK that needs the hook. */
     int until() default Integer.MAX_VALUE;
+
+    /** The first edition of programs that has the hook. The JDK is rewritten once for editions 1 to 3, and once for edition 4. */
+    int firstEdition() default 1;
+
+    /** The last edition of programs that has the hook. */
+    int lastEdition() default Integer.MAX_VALUE;
 }

@@ -1,5 +1,7 @@
 package dsim.node;
 
+import org.jspecify.annotations.Nullable;
+
 /** The private fields of the JDK that the runtime uses. A JDK that lacks one is refused. */
 public enum PrivateField {
     DESCRIPTOR_NUMBER("java.io.FileDescriptor", "fd"),
@@ -16,6 +18,16 @@ public enum PrivateField {
     READ_COUNTERS("java.util.concurrent.locks.ReentrantReadWriteLock$Sync", "readHolds"),
     THREAD_LOCALS("java.lang.Thread", "threadLocals"),
     LOCALS_TABLE("java.lang.ThreadLocal$ThreadLocalMap", "table"),
+    INFO_STATE("java.lang.management.ThreadInfo", "threadState"),
+    INFO_STACK("java.lang.management.ThreadInfo", "stackTrace"),
+    INFO_LOCK("java.lang.management.ThreadInfo", "lock"),
+    INFO_LOCK_NAME("java.lang.management.ThreadInfo", "lockName"),
+    INFO_OWNER_NAME("java.lang.management.ThreadInfo", "lockOwnerName"),
+    INFO_OWNER_ID("java.lang.management.ThreadInfo", "lockOwnerId"),
+    INFO_BLOCKED_COUNT("java.lang.management.ThreadInfo", "blockedCount"),
+    INFO_WAITED_COUNT("java.lang.management.ThreadInfo", "waitedCount"),
+    INFO_BLOCKED_TIME("java.lang.management.ThreadInfo", "blockedTime"),
+    INFO_WAITED_TIME("java.lang.management.ThreadInfo", "waitedTime"),
     INTERFACE_NAME("java.net.NetworkInterface", "name"),
     INTERFACE_DISPLAY_NAME("java.net.NetworkInterface", "displayName"),
     INTERFACE_INDEX("java.net.NetworkInterface", "index"),
@@ -44,7 +56,11 @@ public enum PrivateField {
     }
 
     private long offset() {
-        return Unsafe.getUnsafe().objectFieldOffset(Class.forName(Object.class.getModule(), owner), field);
+        try {
+            return Unsafe.getUnsafe().objectFieldOffset(Class.forName(owner, false, null), field);
+        } catch (ClassNotFoundException e) {
+            throw new LinkageError(owner, e);
+        }
     }
 
     public Object get(Object object) {
@@ -55,7 +71,7 @@ public enum PrivateField {
         return Unsafe.getUnsafe().getInt(object, offset());
     }
 
-    public void set(Object object, Object value) {
+    public void set(Object object, @Nullable Object value) {
         Unsafe.getUnsafe().putReference(object, offset(), value);
     }
 

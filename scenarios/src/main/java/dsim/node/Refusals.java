@@ -1,5 +1,6 @@
 package dsim.node;
 
+import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.ENTRY;
 
 import java.net.URL;
@@ -12,6 +13,9 @@ public final class Refusals {
 
     /** How the name of each jar with rewritten classes ends. */
     public static final String REWRITTEN_JAR = "dsim-rewritten.jar";
+
+    /** How the message begins with which a native library fails to load. */
+    public static final String NOT_LOADED = "the simulator does not load the native library ";
 
     private Refusals() {}
 
@@ -44,18 +48,13 @@ public final class Refusals {
         throw Reports.unsupported("a Unix socket");
     }
 
-    @Hook(at = ENTRY, of = "sun/nio/ch/PipeImpl.<init>")
-    public static void pipe() {
-        throw Reports.unsupported("a Pipe of java.nio");
-    }
-
     @Hook(at = ENTRY, of = "sun/nio/fs/AbstractWatchService.<init>")
     public static void watchService() {
         throw Reports.unsupported("a WatchService");
     }
 
     /** A class from another file than those in the cache has not been rewritten. */
-    @Hook(at = ENTRY, of = "java/security/SecureClassLoader.getProtectionDomain")
+    @Hook(at = ENTRY, of = "java/security/SecureClassLoader.getProtectionDomain", lastEdition = 3)
     public static void foreignClass(@Nullable CodeSource source) {
         URL location = source == null ? null : source.getLocation();
         if (location != null
@@ -71,7 +70,18 @@ public final class Refusals {
         throw Reports.unsupported("calling native code");
     }
 
-    /** The libraries that pass have only methods that are harmless or replaced. */
+    /** Events of the flight recorder are accepted, and never enabled. */
+    @Hook(at = ENTRY, of = "jdk/jfr/FlightRecorder.getFlightRecorder", firstEdition = 4)
+    public static void recording() {
+        throw Reports.unsupported("a recording of jdk.jfr");
+    }
+
+    @Hook(at = BODY, of = "jdk/jfr/FlightRecorder.isAvailable", firstEdition = 4)
+    public static boolean canRecord() {
+        return false;
+    }
+
+    /** The libraries that pass have only methods that are harmless or replaced. For its own ones, a program may have a fallback. */
     @Hook(
             at = ENTRY,
             of = {"java/lang/Runtime.loadLibrary0", "java/lang/Runtime.load0"})
@@ -92,7 +102,10 @@ public final class Refusals {
                     "lcms" -> true;
             default -> false;
         };
-        if (!isHarmless || caller == null || !caller.getModule().isNamed()) {
+        if (caller != null && !caller.getModule().isNamed()) {
+            Reports.warn("native libraries", "the native library " + file + " is not loaded in the simulator");
+            throw new UnsatisfiedLinkError(NOT_LOADED + file);
+        } else if (!isHarmless || caller == null) {
             throw Reports.unsupported("the native library " + file);
         }
     }

@@ -2,12 +2,18 @@ package dsim.node;
 
 import static dsim.node.Hook.Place.RESULT;
 
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Path;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reports exceptions, warnings and unsupported calls to dsim, each with its place in the program. */
@@ -22,7 +28,11 @@ public final class Reports {
     private static final Set<String> OWN_CLASSES = new HashSet<>();
 
     private static final Set<String> WARNED = new HashSet<>();
-    private static String folder = "/";
+
+    /** How the directories are shown whose paths differ between machines, the innermost first. */
+    private static final Map<String, String> DIRECTORIES = new LinkedHashMap<>();
+
+    private static String cwd = "/";
     private static String cache = "/";
 
     private Reports() {}
@@ -30,23 +40,47 @@ public final class Reports {
     /** Names the working directory, and the directory of the rewritten classes. */
     public static void start(List<String> ownClasses, String workingDirectory, String cacheDirectory) {
         OWN_CLASSES.addAll(ownClasses);
-        folder = workingDirectory;
+        cwd = workingDirectory;
+        DIRECTORIES.put(cwd, "");
         cache = cacheDirectory;
+    }
+
+    /** Also hides the folder of the scenario, and the forms that both directories have in URLs. */
+    public static void addFolder(String folder) {
+        for (String directory : List.of(cwd, folder)) {
+            String name = Path.of(cwd).relativize(Path.of(directory)).toString();
+            URI uri = new File(directory).toURI();
+            DIRECTORIES.putIfAbsent(directory, name);
+            for (String text : List.of(uri.toString(), uri.toASCIIString())) {
+                DIRECTORIES.putIfAbsent(text.substring("file:".length(), text.length() - 1), name);
+            }
+        }
     }
 
     /** The text as a word of the channel, without the paths that differ between machines. */
     public static String portable(String text) {
         String shown = text.contains(cache) ? text.replaceAll(Pattern.quote(cache) + "/[^/]*", "dsim-cache") : text;
-        if (folder.length() > 1 && shown.contains(folder)) {
-            shown = shown.replace(folder + "/", "").replaceAll(Pattern.quote(folder) + "(?![\\w-])", ".");
+        for (Map.Entry<String, String> each : DIRECTORIES.entrySet()) {
+            String real = each.getKey();
+            String name = each.getValue();
+            if (real.length() > 1 && shown.contains(real)) {
+                shown = shown.replace(real + "/", name.isEmpty() ? "" : name + "/")
+                        .replaceAll(
+                                Pattern.quote(real) + "(?![\\w-])",
+                                name.isEmpty() ? "." : Matcher.quoteReplacement(name));
+            }
         }
         return Channel.encode(shown.substring(0, Math.min(shown.length(), TEXT_MAX)));
     }
 
     static boolean isOwn(StackTraceElement frame) {
-        String name = frame.getClassName();
-        int inner = name.indexOf('$');
-        return frame.getFileName() != null && OWN_CLASSES.contains(inner < 0 ? name : name.substring(0, inner));
+        return frame.getFileName() != null && isOwn(frame.getClassName());
+    }
+
+    /** Whether a class is the program's, and not of a library. */
+    public static boolean isOwn(String className) {
+        int inner = className.indexOf('$');
+        return OWN_CLASSES.contains(inner < 0 ? className : className.substring(0, inner));
     }
 
     private static String position(StackTraceElement frame) {
@@ -92,7 +126,12 @@ public final class Reports {
 
     /** Ends the run. An exception could be caught, and the result would be wrong. */
     public static Error unsupported(String what) {
-        return Channel.sendLast("unsupported", portable(what), portable(here()));
+        return unsupported(what, new Throwable().getStackTrace());
+    }
+
+    /** Ends the run for something that has happened on another stack. */
+    public static Error unsupported(String what, StackTraceElement[] stack) {
+        return Channel.sendLast("unsupported", portable(what), portable(placeOrLibrary(stack)));
     }
 
     /** Reports an exception that the program has not caught. Its place is that of the innermost cause that has one. */

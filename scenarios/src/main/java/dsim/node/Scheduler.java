@@ -206,8 +206,9 @@ public final class Scheduler {
         Unsafe.getUnsafe().unpark(parent);
     }
 
+    /** From release 21, a JVM that archives classes starts no threads. */
     static void add(Thread child) {
-        while (arrived != child) {
+        while (arrived != child && child.isAlive()) {
             Unsafe.getUnsafe().park(false, 0);
         }
         if (hasStarted()) {

@@ -133,7 +133,7 @@ public final class Threads {
         }
     }
 
-    private static @Nullable Task find(Object thread) {
+    static @Nullable Task find(Object thread) {
         for (Task task : Scheduler.TASKS) {
             if (task.thread == thread) {
                 return task;

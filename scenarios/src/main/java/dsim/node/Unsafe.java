@@ -1,5 +1,6 @@
 package dsim.node;
 
+import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces {@code jdk.internal.misc.Unsafe}, which the compiler hides. The name is replaced when the runtime is installed. */
@@ -17,11 +18,13 @@ public abstract class Unsafe {
 
     public abstract Object getReference(Object object, long offset);
 
-    public abstract void putReference(Object object, long offset, Object value);
+    public abstract void putReference(Object object, long offset, @Nullable Object value);
 
     public abstract int getInt(Object object, long offset);
 
     public abstract void putInt(@Nullable Object object, long offset, int value);
+
+    public abstract long getLong(Object object, long offset);
 
     public abstract void putLong(Object object, long offset, long value);
 
@@ -37,6 +40,9 @@ public abstract class Unsafe {
 
     public abstract void copyMemory(
             @Nullable Object from, long fromOffset, @Nullable Object to, long toOffset, long bytes);
+
+    public abstract Class<?> defineClass0(
+            @Nullable String name, byte[] bytes, int offset, int length, ClassLoader loader, ProtectionDomain domain);
 
     public abstract void throwException(Throwable error);
 }

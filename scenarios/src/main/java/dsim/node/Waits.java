@@ -89,7 +89,8 @@ public final class Waits {
             Thread owner = owner(blocker);
             return owner == null && isReadWriteLock(blocker) ? aheadOfReader(task, blocker) : owner;
         } else if (task.released instanceof Thread joined) {
-            return isIn(task, "java.lang.Thread", "join") ? joined : null;
+            // a thread joins itself to wait for ever
+            return joined != task.thread && isIn(task, "java.lang.Thread", "join") ? joined : null;
         }
         return task.remoteCall == null ? null : task.remoteCall.server();
     }

@@ -1,6 +1,7 @@
 package dsim.node.disk;
 
 import dsim.node.Channel;
+import dsim.node.Edition;
 import dsim.node.Reports;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -36,10 +37,15 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
         Access access = Disk.apply(disk -> {
             Path absolute = disk.absolute(given);
             Path real = isChange ? disk.toWrite(absolute) : disk.toRead(absolute);
-            return new Access(given, disk.nameOf(absolute), real, disk.isOwn(real), isChange);
+            return new Access(given, disk.nameOf(given, absolute), real, disk.isOwn(real), isChange);
         });
         latest = access;
         return access.real.toString();
+    }
+
+    /** The real path for opening the file to read it. */
+    String toOpen() {
+        return Disk.apply(disk -> disk.toOpen(real)).toString();
     }
 
     /** Reports that the program has opened the file to read it. */
@@ -53,7 +59,10 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
         } else if (path.equals("/dev/stdin") || path.equals("/dev/tty") || path.startsWith("/dev/fd/")) {
             throw Reports.unsupported("reading " + path + " in the place of System.in");
         } else if (Disk.apply(disk -> disk.isInput(real))) {
-            Channel.send("read", Channel.encode(path));
+            if (!Edition.isAtLeast(4)) {
+                Channel.sendDeferred();
+            }
+            Channel.sendAhead("read", Channel.encode(path));
         }
     }
 

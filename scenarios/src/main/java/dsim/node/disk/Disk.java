@@ -3,9 +3,11 @@ package dsim.node.disk;
 import static java.util.Objects.requireNonNull;
 
 import dsim.node.Clock;
+import dsim.node.Edition;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,7 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,11 @@ public final class Disk {
     /** A time of a file that is so near to the real date has been set by the kernel. */
     private static final long REAL_TOLERANCE_MILLIS = 86_400_000;
 
+    private static final long OPENED_COPY_BYTES_MAX = 64 << 20;
+
+    /** Real directories, by the paths that they have on each machine. */
+    private static final Map<Path, Path> MOUNTS = new LinkedHashMap<>();
+
     private static final Set<Path> CHANGED = new LinkedHashSet<>();
 
     /** Null while the JVM boots. */
@@ -47,6 +56,9 @@ public final class Disk {
     private final Path jdk = Path.of(System.getProperty("java.home"));
     private final Path cache;
 
+    /** Files below it are named from the working directory. */
+    private Path folder;
+
     /** Work on real paths. */
     interface Operation<T> {
         T run(Disk disk) throws IOException;
@@ -57,6 +69,7 @@ public final class Disk {
         this.cwd = cwd;
         this.isShared = isShared;
         this.cache = cache;
+        this.folder = cwd;
     }
 
     /** On a node's own disk, the working directory has a view of its own, so that writing there does not expand its parents. */
@@ -68,6 +81,16 @@ public final class Disk {
         });
     }
 
+    /** Lets a path with two names, such as {@code /dsim/project}, lead to a real directory. */
+    public static void addMount(String point, String directory) {
+        MOUNTS.put(Path.of(point), Path.of(directory));
+    }
+
+    /** Takes the folder of the scenario. */
+    public static void addFolder(String folder) {
+        requireNonNull(mounted).folder = Path.of(folder);
+    }
+
     private static boolean link(Path view, Path real) throws IOException {
         return Files.exists(view, LinkOption.NOFOLLOW_LINKS) || Files.exists(Files.createSymbolicLink(view, real));
     }
@@ -75,6 +98,22 @@ public final class Disk {
     /** Whether the current call is one of the program, whose paths have to be translated. */
     static boolean isActive() {
         return mounted != null && !isInside && Scheduler.hasBaton();
+    }
+
+    /** Whether the current call is one of the runtime. */
+    public static boolean isInside() {
+        return isInside && Scheduler.hasBaton();
+    }
+
+    /** The content of a file of dsim; empty if it cannot be read. */
+    public static byte[] readReal(String path) {
+        return apply(disk -> {
+            try (FileInputStream file = new FileInputStream(path)) {
+                return file.readAllBytes();
+            } catch (IOException e) {
+                return new byte[0];
+            }
+        });
     }
 
     /** Runs an operation, whatever a security manager of the program allows. */
@@ -96,12 +135,19 @@ public final class Disk {
     }
 
     Path absolute(String path) {
-        return cwd.resolve(path).normalize();
+        Path given = cwd.resolve(path);
+        int count = given.getNameCount();
+        Path mount = count < 2 ? null : MOUNTS.get(Path.of("/").resolve(given.subpath(0, 2)));
+        return (mount == null ? given : count == 2 ? mount : mount.resolve(given.subpath(2, count))).normalize();
     }
 
-    /** The path from the working directory, if the file is below it. */
-    String nameOf(Path absolute) {
-        return (absolute.startsWith(cwd) ? cwd.relativize(absolute) : absolute).toString();
+    /** The name of a file in reports, which is the same wherever the folder is. */
+    String nameOf(String given, Path absolute) {
+        boolean isFourth = Edition.isAtLeast(4);
+        if (absolute.startsWith(cwd) || absolute.startsWith(folder) || isFourth && !given.startsWith("/")) {
+            return cwd.relativize(absolute).toString();
+        }
+        return (isFourth ? Path.of(given).normalize() : absolute).toString();
     }
 
     private static boolean isDevice(Path path) {
@@ -118,7 +164,10 @@ public final class Disk {
 
     /** The real path for reading. Its last name is no link, since the links of the disk are not the program's. */
     Path toRead(Path absolute) {
-        if (isDevice(absolute) || absolute.startsWith(jdk) || absolute.startsWith(cache) || absolute.startsWith(top)) {
+        if (isDevice(absolute)
+                || absolute.startsWith(jdk)
+                || absolute.startsWith(top)
+                || !Edition.isAtLeast(4) && absolute.startsWith(cache)) {
             return absolute;
         }
         Path view = viewOf(absolute);
@@ -153,8 +202,30 @@ public final class Disk {
         return real;
     }
 
+    /** The file to open for reading a file of the user: a copy that becomes the node's at its first change, which the reader then sees. */
+    Path toOpen(Path real) throws IOException {
+        if (!Edition.isAtLeast(4)
+                || real.toString().endsWith(".jar")
+                || real.toString().endsWith(".class")
+                || !isInput(real)
+                || !Files.isReadable(real)
+                || Files.size(real) > OPENED_COPY_BYTES_MAX) {
+            return real;
+        }
+        Path copy = openedCopy(real);
+        if (!Files.exists(copy)) {
+            Files.createDirectories(requireNonNull(copy.getParent()));
+            Files.copy(real, copy).toFile().setLastModified(ORIGINAL_MILLIS);
+        }
+        return copy;
+    }
+
+    private Path openedCopy(Path real) {
+        return top.resolve("opened" + real);
+    }
+
     /** Replaces a link by a copy of its file, or by a directory of links. */
-    private static void makeOwn(Path link) throws IOException {
+    private void makeOwn(Path link) throws IOException {
         Path original = Files.readSymbolicLink(link);
         Path parent = requireNonNull(link.getParent());
         FileTime parentChanged = Files.getLastModifiedTime(parent);
@@ -164,6 +235,8 @@ public final class Disk {
             for (String name : Objects.requireNonNullElse(original.toFile().list(), new String[0])) {
                 Files.createSymbolicLink(link.resolve(name), original.resolve(name));
             }
+        } else if (Files.isRegularFile(original) && Files.exists(openedCopy(original.toRealPath()))) {
+            Files.move(openedCopy(original.toRealPath()), link).toFile().setWritable(true);
         } else if (Files.isRegularFile(original)) {
             Files.copy(original, link).toFile().setWritable(true);
         }

@@ -16,6 +16,7 @@ public final class IoFiles {
     private static final String FILE = "java/io/File";
     private static final String SYSTEM = "java/io/FileSystem.";
     private static final int READ_WRITE = 2;
+    static final long DISK_BYTES = 100L << 30;
 
     private static boolean opensToWrite;
 
@@ -67,10 +68,11 @@ public final class IoFiles {
     public static String toOpen(String path) {
         String real = Access.translate(path, false);
         Access access = Access.latest();
-        if (access != null) {
-            access.onRead();
+        if (access == null) {
+            return real;
         }
-        return real;
+        access.onRead();
+        return access.toOpen();
     }
 
     @Hook(at = ENTRY, of = "java/io/RandomAccessFile.open")
@@ -99,6 +101,12 @@ public final class IoFiles {
     public static long modified(long millis) {
         Access access = Access.latest();
         return access == null || access.isOwn() || millis == 0 ? millis : Disk.ORIGINAL_MILLIS;
+    }
+
+    /** The disk has the same size on each machine, and is empty. */
+    @Hook(at = RESULT, of = SYSTEM + "getSpace", in = FILE, firstEdition = 4)
+    public static long space(long bytes) {
+        return bytes == 0 ? 0 : DISK_BYTES;
     }
 
     @Hook(at = RESULT, of = SYSTEM + "list", in = FILE)

@@ -35,12 +35,14 @@ public final class NioFiles {
 
     private static final String CALLS = "sun/nio/fs/UnixNativeDispatcher.";
     private static final String ATTRIBUTES = "sun/nio/fs/UnixFileAttributes.";
+    private static final String STORE = "sun/nio/fs/UnixFileStore.";
     private static final int ACCESS_MODE = 3;
 
     /** The names that each open directory has left. */
     private static final Map<Long, Iterator<String>> LISTINGS = new HashMap<>();
 
     private static boolean isReading;
+    private static boolean isOpening;
     private static boolean changesAttributes;
 
     private NioFiles() {}
@@ -70,16 +72,22 @@ public final class NioFiles {
     @Hook(at = ENTRY, of = CALLS + "open")
     public static void beforeOpening(Path path, int flags) {
         isReading = (flags & ACCESS_MODE) == 0 && !changesAttributes;
+        isOpening = true;
         changesAttributes = false;
     }
 
     @Hook(at = ARGUMENT, of = CALLS + "copyToNativeBuffer")
     public static Path translate(Path path) {
         boolean isChange = !isReading;
+        boolean opensToRead = isOpening && isReading;
         isReading = false;
-        return Disk.isActive()
-                ? Path.of(Access.translate(path.toString().isEmpty() ? "." : path.toString(), isChange))
-                : path;
+        isOpening = false;
+        if (!Disk.isActive()) {
+            return path;
+        }
+        String real = Access.translate(path.toString().isEmpty() ? "." : path.toString(), isChange);
+        Access access = Access.latest();
+        return Path.of(opensToRead && access != null ? access.toOpen() : real);
     }
 
     @Hook(at = RESULT, of = CALLS + "open0")
@@ -127,6 +135,14 @@ public final class NioFiles {
             withThis = true)
     public static FileTime otherTime(BasicFileAttributes attributes) {
         return attributes.lastModifiedTime();
+    }
+
+    @Hook(
+            at = BODY,
+            of = {STORE + "getTotalSpace", STORE + "getUsableSpace", STORE + "getUnallocatedSpace"},
+            firstEdition = 4)
+    public static long space() {
+        return IoFiles.DISK_BYTES;
     }
 
     /** Calls that start from the descriptor of a directory have no path that could be translated. */

@@ -2,6 +2,7 @@ package dsim.node.net;
 
 import dsim.node.BusyLoops;
 import dsim.node.Channel;
+import dsim.node.Edition;
 import dsim.node.NativeBytes;
 import dsim.node.Waits;
 import java.io.IOException;
@@ -154,9 +155,18 @@ final class TcpSocket extends Endpoint implements Waits.RemoteCall {
         return otherEnd() instanceof TcpSocket other ? other.lastReader : null;
     }
 
-    /** A blocking call hands over more than there is room for, so that a write stays one message, and then waits for room. */
     @Override
     int write(byte[] bytes) throws IOException {
+        int written = writePart(bytes);
+        while (isBlocking && Edition.isAtLeast(4) && written > 0 && written < bytes.length && !isClosing) {
+            written += Math.max(
+                    0, writePart(Arrays.copyOfRange(bytes, written, Math.min(bytes.length, written + WRITE_MAX))));
+        }
+        return written;
+    }
+
+    /** A blocking call hands over more than there is room for, so that a write stays one message, and then waits for room. */
+    private int writePart(byte[] bytes) throws IOException {
         if (bytes.length >= room && room > 0 && failure.isEmpty()) {
             askForRoom();
         }

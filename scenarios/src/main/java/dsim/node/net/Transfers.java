@@ -29,7 +29,7 @@ public final class Transfers {
 
     @Hook(at = BODY, of = STREAM + "readv")
     public static long readStream(FileDescriptor socket, long vectors, int count) throws IOException {
-        TcpSocket connection = Descriptor.of(socket, TcpSocket.class);
+        Endpoint connection = Descriptor.of(socket, Endpoint.class);
         long total = 0;
         for (int i = 0; i < count && (i == 0 || total > 0 && connection.available() > 0); i++) {
             total += connection.read(Structures.bufferAddress(vectors, i), Structures.bufferLength(vectors, i));

@@ -5,6 +5,7 @@ import static dsim.node.Hook.Place.ENTRY;
 
 import dsim.node.Channel;
 import dsim.node.Clock;
+import dsim.node.Edition;
 import dsim.node.Entropy;
 import dsim.node.Hook;
 import dsim.node.Reports;
@@ -43,28 +44,23 @@ public final class Node {
     }
 
     private static void prepare(Setup setup) {
+        Edition.start(setup.number("edition"));
         Reports.start(setup.list("classes"), setup.text("cwd"), setup.text("cache"));
         Names.start(setup.text("host"), setup.text("ip"));
         Disk.mount(setup.text("disk"), setup.text("cwd"), setup.isTrue("shared"), setup.text("cache"));
         Terminal.start();
         System.setProperty("java.class.path", ".");
-        Thread.setDefaultUncaughtExceptionHandler(Node::onUncaught);
+        Uncaught.start(setup.list("hidden"));
         Scheduler.start(Node::idle);
         Entropy.start(setup.number("seed"));
         Clock.start(setup.number("started"));
-        if (setup.number("edition") >= 4) {
+        if (Edition.isAtLeast(4)) {
+            Machine.start(setup);
             StuckThreads.start();
             Endpoint.startEdition4();
         }
         if (setup.isTrue("preemptive")) {
             Switches.start(setup.number("seed"), setup.list("switches"));
-        }
-    }
-
-    /** Before release 20, {@code Thread.stop} ends a thread by an error that is not reported. */
-    private static void onUncaught(Thread thread, Throwable error) {
-        if (!error.getClass().getName().equals("java.lang.ThreadDeath")) {
-            Reports.exception(error);
         }
     }
 

@@ -16,6 +16,7 @@ import dsim.scenarios.cluster.ClusterException;
 import dsim.scenarios.program.python.Interpreter;
 import dsim.scenarios.registry.AlgorithmLoadingException;
 import dsim.sim.socket.ProgramException;
+import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.MissingResourceException;
@@ -72,6 +73,7 @@ public final class Main {
     private static int execute(Console console, String... args) {
         try {
             refuseGarbled(args);
+            refuseGarbled(new File("").getAbsolutePath());
             AlgorithmJars jars = AlgorithmJars.in(args);
             ImmutableList<String> words = jars.arguments().isEmpty() ? HELP : jars.arguments();
             console.inputs().given(words);
@@ -94,7 +96,7 @@ public final class Main {
         }
     }
 
-    /** Java replaces the bytes of an argument that are not text in the locale. */
+    /** Java replaces the bytes of an argument or a path that are not text in the locale. */
     private static void refuseGarbled(String... args) {
         for (String argument : args) {
             if (argument.indexOf('\ufffd') >= 0) {

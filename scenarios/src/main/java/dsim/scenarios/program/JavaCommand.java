@@ -28,6 +28,7 @@ public record JavaCommand(
     private static final String PREVIEW = "--enable-preview";
     private static final Pattern PASSED = Pattern.compile(
             "-D.+|-(ea|da|enableassertions|disableassertions)(:.*)?|-X(mx|ss)[0-9]+[kKmMgG]?|--add-(opens|exports)=.+|"
+                    + "-XX:ActiveProcessorCount=[1-9][0-9]{0,3}|"
                     + PREVIEW);
 
     /** They change only the speed. */
@@ -59,7 +60,7 @@ public record JavaCommand(
                 String option = word.matches("--add-(opens|exports)") ? word + "=" + take(words) : word;
                 checkArgument(
                         PASSED.matcher(option).matches(),
-                        "the option '%s' is not supported; there are -cp, -jar, -D, -ea, -Xmx, -Xss, --add-opens and --enable-preview",
+                        "the option '%s' is not supported; there are -cp, -jar, -D, -ea, -Xmx, -Xss, -XX:ActiveProcessorCount, --add-opens and --enable-preview",
                         option);
                 options.add(option);
             }

@@ -29,9 +29,11 @@ public enum Variation {
         return drawn;
     }
 
-    /** Whether the runs of programs in a language can differ in this. Java has the same hash of a string everywhere. */
-    public boolean concerns(Language language) {
-        return this != HASH || language == Language.PYTHON;
+    /** Whether the runs of a group can differ in this. In Java, {@link #HASH} is the order of {@code Set.of} and {@code Map.of}. */
+    public boolean concerns(ProgramSettings group) {
+        return this != HASH
+                || group.language() == Language.PYTHON
+                || group.edition().isAtLeast(ProgramSettings.Edition.FOURTH);
     }
 
     /** Such as {@code thread switches, hash() in each process}. */

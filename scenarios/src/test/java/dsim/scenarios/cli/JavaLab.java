@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** A directory with Java programs and a scenario. */
 record JavaLab(Path directory) {
@@ -11,6 +12,17 @@ record JavaLab(Path directory) {
     void write(String file, String text) throws IOException {
         Files.createDirectories(directory.resolve(file).getParent());
         Files.writeString(directory.resolve(file), text);
+    }
+
+    /** Copies the files below a directory to one of the lab. */
+    void copy(Path source, String target) throws IOException {
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = directory.resolve(target).resolve(source.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
     }
 
     /** Writes a class with the usual imports. The body of its main method begins in the first line. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
 import java.io.File;
@@ -33,6 +34,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(OS.LINUX)
 class JavaOracleIT {
 
+    static final ImmutableList<String> PROGRAMS =
+            ImmutableList.of("Sockets", "Channels", "Concurrency", "Storage", "Services", "Classes", "Resources");
+
     private static final Pattern PRINTED = Pattern.compile("(?m)^ *[0-9.]+ s  a: (.*)");
 
     private static final Pattern FOLD = Pattern.compile("\n {10,}");
@@ -41,9 +45,7 @@ class JavaOracleIT {
     private Path directory;
 
     static Stream<Arguments> programs() throws IOException {
-        return jdks().stream()
-                .flatMap(jdk -> Stream.of("Sockets", "Channels", "Concurrency", "Storage", "Services")
-                        .map(program -> Arguments.of(jdk, program)));
+        return jdks().stream().flatMap(jdk -> PROGRAMS.stream().map(program -> Arguments.of(jdk, program)));
     }
 
     /** Also JDK 21 and 25, where {@code JAVA21_HOME} and {@code JAVA25_HOME} say or where Debian puts them. */

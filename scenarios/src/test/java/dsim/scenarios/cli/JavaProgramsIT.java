@@ -222,7 +222,6 @@ class JavaProgramsIT {
     @CsvSource(delimiter = '|', textBlock = """
             new ProcessBuilder("true").start();                                  | starting a process
             new javax.swing.JFrame();                                            | a graphical user interface
-            System.loadLibrary("own");                                           | the native library own
             javax.net.ssl.SSLServerSocketFactory.getDefault().createServerSocket(0); | TLS
             java.nio.channels.SocketChannel.open(StandardProtocolFamily.UNIX);   | a Unix socket
             ProcessHandle.current().parent();                                    | the system call behind java.lang.ProcessHandleImpl.parent

@@ -27,12 +27,18 @@ import java.util.function.Predicate;
 public record Divergence(
         Origin origin, String digest, Optional<Results> stored, RunResult again, boolean isOfThisBuild) {
 
+    private static final String CAUSES_IN_ACTORS = "Possible causes are random numbers or clocks that do not come from"
+            + " the Context, static fields, threads, the order of a HashSet or Set.of, an edited input file, or a defect of dsim.";
+
+    private static final String CAUSES_IN_PROGRAMS = "Possible causes are a file or package that has changed and has no"
+            + " hash, a path or another fact of the real machine that a program uses, native code that draws random numbers, or a defect of dsim.";
+
     /** A stored run whose build is another one, or unknown. */
     Divergence(Origin origin, String digest, Optional<Results> stored, RunResult again) {
         this(origin, digest, stored, again, false);
     }
 
-    private boolean isNondeterministic() {
+    private boolean isUnexplained() {
         return isOfThisBuild
                 && !digest.equals(again.digest())
                 && origin.causes(again.scenario()).isEmpty();
@@ -40,21 +46,20 @@ public record Divergence(
 
     /** Why the runs differ, and what to do about it. */
     Answer answer() {
-        if (!isNondeterministic()) {
+        if (!isUnexplained()) {
             return Answer.of(
                     "This build does not repeat the stored run: " + why() + ".", "It is reproduced by " + origin + ".");
         }
         return Answer.of(
-                "The algorithm is not deterministic: the build that wrote this record cannot repeat it.",
+                "The build that wrote this record does not repeat it, and dsim cannot determine why.",
                 Repetition.firstDifference(again.scenario()).orElse(""),
-                "The usual causes are random numbers or clocks that do not come from the Context, static fields,"
-                        + " threads, and the order of a HashSet or Set.of. In a program with sockets, it is a fact of the real machine, or native code that draws random numbers.");
+                again.scenario().hasPrograms() ? CAUSES_IN_PROGRAMS : CAUSES_IN_ACTORS);
     }
 
     /** Why the runs differ, as far as that is known. */
     public String why() {
-        if (isNondeterministic()) {
-            return "the algorithm is not deterministic";
+        if (isUnexplained()) {
+            return "the cause is unknown";
         }
         boolean differsInResultsOnly = stored.isPresent() && digest.equals(again.digest());
         ImmutableList<String> causes =
@@ -65,7 +70,7 @@ public record Divergence(
     /** A warning for commands that show the events of {@link #again} in place of the stored ones. */
     public String warning(String name) {
         return "'" + name + "' cannot be repeated bit for bit (" + why() + "): its events are those of a new run"
-                + (isNondeterministic() ? "" : "; the stored run is reproduced by " + origin);
+                + (isUnexplained() ? "" : "; the stored run is reproduced by " + origin);
     }
 
     /** The reason, and verdict, checks, faults and metrics side by side. */
@@ -76,7 +81,7 @@ public record Divergence(
                         "",
                         "",
                         Facts.fact("why", why()),
-                        new Facts.Fact("reproducedBy", isNondeterministic() ? "" : "reproduced by", origin)),
+                        new Facts.Fact("reproducedBy", isUnexplained() ? "" : "reproduced by", origin)),
                 table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
                 table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
                 table(now, "comparedFaults", "Faults", key -> isCompared(key, Results.FAULTS)),

@@ -1,6 +1,8 @@
 package dsim.scenarios.program.jvm;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Striped;
 import dsim.scenarios.program.process.Directories;
 import java.io.File;
@@ -11,19 +13,28 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 
 /**
- * The directories with rewritten classes. Each appears whole or not at all, also if several commands need it at once, and goes
- * after a month without use. Thread safe.
+ * The directories with rewritten classes. Each appears whole or not at all, also if several commands need it at once, is built
+ * again if it has been damaged, and goes after a month without use. Thread safe.
  */
 final class Cache {
+
+    static final String USER_HOME = System.getProperty("user.home");
 
     private static final Duration UNUSED_MAX = Duration.ofDays(30);
 
     /** A process can lock a file only once. */
     private static final Striped<Lock> LOCKS = Striped.lock(64);
+
+    /** Lists the files that the builder has written. */
+    private static final String CONTENTS = "contents.txt";
+
+    private static final String END = "end";
 
     private final Path root;
 
@@ -39,8 +50,7 @@ final class Cache {
     /** The cache of the user. */
     static Cache open() throws IOException {
         String caches = Strings.nullToEmpty(System.getenv("XDG_CACHE_HOME"));
-        Path root = (caches.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(caches))
-                .resolve("dsim/java");
+        Path root = (caches.isEmpty() ? Path.of(USER_HOME, ".cache") : Path.of(caches)).resolve("dsim/java");
         try {
             return new Cache(root);
         } catch (IOException e) {
@@ -55,13 +65,13 @@ final class Cache {
     /** The directory with a name, which has to follow from all that the builder reads. */
     Path get(String name, Builder builder) throws IOException {
         Path entry = root.resolve(name);
-        if (!Files.isDirectory(entry)) {
+        if (!isWhole(entry)) {
             Lock lock = LOCKS.get(entry);
             lock.lock();
             try (FileChannel file = FileChannel.open(
                     root.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 file.lock(); // until the file is closed
-                if (!Files.isDirectory(entry)) {
+                if (!isWhole(entry)) {
                     build(entry, builder);
                 }
             } finally {
@@ -72,11 +82,36 @@ final class Cache {
         return entry;
     }
 
+    private static boolean isWhole(Path entry) {
+        try {
+            List<String> lines = Files.readAllLines(entry.resolve(CONTENTS));
+            return lines.contains(END)
+                    && lines.stream()
+                            .allMatch(line -> line.equals(END)
+                                    || line.equals(describe(entry, line.substring(line.indexOf(' ') + 1))));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Archives keep the time of a file in whole seconds. */
+    private static String describe(Path entry, String name) {
+        File file = new File(entry.toFile(), name);
+        return file.length() + "@" + file.lastModified() / 1000 + " " + name;
+    }
+
     private void build(Path entry, Builder builder) throws IOException {
         removeUnused();
         Path draft = Files.createTempDirectory(root, "draft-");
         try {
             builder.build(draft);
+            try (Stream<Path> files = Files.walk(draft)) {
+                List<String> lines = files.filter(Files::isRegularFile)
+                        .map(file -> describe(draft, draft.relativize(file).toString()))
+                        .toList();
+                Files.write(draft.resolve(CONTENTS), Iterables.concat(lines, ImmutableList.of(END)));
+            }
+            Directories.remove(entry);
             Files.move(draft, entry, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Directories.remove(draft);

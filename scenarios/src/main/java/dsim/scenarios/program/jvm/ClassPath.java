@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.scenarios.program.JavaCommand;
 import dsim.scenarios.program.NotStartedException;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +35,13 @@ import java.util.stream.Stream;
 /** What a command line runs: its sources, class files and jars. Finding them runs and compiles nothing. */
 final class ClassPath {
 
-    private static final int DEPTH_MAX = 16;
+    static final int DEPTH_MAX = 16;
     private static final Pattern NAME = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$]*");
 
     private final JavaCommand command;
+    private final Edition edition;
     private final Optional<Source> mainSource;
+    private final Set<Path> entries = new LinkedHashSet<>();
     private final Set<Path> directories = new LinkedHashSet<>();
     private final Set<Path> jars = new LinkedHashSet<>();
     private final Map<Path, Source> sources = new LinkedHashMap<>();
@@ -50,12 +53,13 @@ final class ClassPath {
     private final Set<String> names = new HashSet<>();
 
     /** The paths of the command start from the folder. */
-    ClassPath(JavaCommand command, Path folder) throws IOException {
+    ClassPath(JavaCommand command, Path folder, Edition edition) throws IOException {
+        this.edition = edition;
         this.command = command;
-        this.mainSource = mainSource(command, folder);
+        this.mainSource = mainSource(command, folder, edition);
         if (mainSource.isPresent()) {
             add(mainSource.get());
-            directories.add(mainSource.get().root());
+            addDirectory(mainSource.get().root());
         } else if (command.kind() == JavaCommand.Kind.JAR) {
             addJar(folder.resolve(command.main()));
         }
@@ -72,9 +76,9 @@ final class ClassPath {
         }
     }
 
-    static Optional<Source> mainSource(JavaCommand command, Path folder) throws IOException {
+    static Optional<Source> mainSource(JavaCommand command, Path folder, Edition edition) throws IOException {
         return command.kind() == JavaCommand.Kind.SOURCE
-                ? Optional.of(new Source(folder.resolve(command.main()).toRealPath()))
+                ? Optional.of(new Source(folder.resolve(command.main()).toRealPath(), edition))
                 : Optional.empty();
     }
 
@@ -87,15 +91,21 @@ final class ClassPath {
                 }
             }
         } else if (Files.isDirectory(folder.resolve(entry))) {
-            directories.add(folder.resolve(entry).toRealPath());
+            addDirectory(folder.resolve(entry).toRealPath());
         } else {
             addJar(folder.resolve(entry));
         }
     }
 
+    private void addDirectory(Path directory) {
+        directories.add(directory);
+        entries.add(directory);
+    }
+
     /** Also adds what its manifest names. */
     private void addJar(Path jar) throws IOException {
         if (Files.isRegularFile(jar) && jars.add(jar.toRealPath())) {
+            entries.add(jar.toRealPath());
             for (String entry : Splitter.on(' ').omitEmptyStrings().split(attribute(jar, Attributes.Name.CLASS_PATH))) {
                 addEntry(requireNonNull(jar.getParent()), entry.replace("%20", " "));
             }
@@ -130,11 +140,11 @@ final class ClassPath {
                     search(root, file, depth + 1);
                 }
             } else if (Source.isSource(entry.getName()) && entry.isFile() && !sources.containsKey(file)) {
-                Source source = new Source(file);
+                Source source = new Source(file, edition);
                 if (depth == 0 || source.root().equals(root)) {
                     add(source);
                 }
-            } else if (entry.getName().endsWith(".class") && entry.isFile() && !hasSource(file)) {
+            } else if (entry.getName().endsWith(".class") && entry.isFile() && !isCompiledSource(file)) {
                 addClass(root.relativize(file).toString(), file);
             }
         }
@@ -152,9 +162,10 @@ final class ClassPath {
     }
 
     /** What an earlier {@code javac} has left beside a source may be out of date. */
-    private static boolean hasSource(Path classFile) {
-        return Files.exists(
-                classFile.resolveSibling(classFile.toFile().getName().replaceFirst("(\\$.*)?\\.class$", ".java")));
+    static boolean isCompiledSource(Path file) {
+        return file.toString().endsWith(".class")
+                && Files.exists(
+                        file.resolveSibling(file.toFile().getName().replaceFirst("(\\$.*)?\\.class$", ".java")));
     }
 
     private void add(Source source) {
@@ -182,6 +193,15 @@ final class ClassPath {
                                 source.packagePath(), source.file().toFile().getName())
                         .equals(Path.of(name + ".java")))
                 .findFirst());
+    }
+
+    /** The directories and jars, in the order of the command. */
+    Set<Path> entries() {
+        return entries;
+    }
+
+    Edition edition() {
+        return edition;
     }
 
     /** Where resources are. */

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.scenarios.program.NotStartedException;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import dsim.sim.socket.ProgramException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -98,7 +99,10 @@ final class Compilation {
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, ImmutableList.of());
             files.setLocationFromPaths(
                     StandardLocation.CLASS_PATH,
-                    ImmutableList.copyOf(Iterables.concat(program.directories(), program.jars())));
+                    ImmutableList.copyOf(
+                            program.edition().isAtLeast(Edition.FOURTH)
+                                    ? program.entries()
+                                    : Iterables.concat(program.directories(), program.jars())));
             boolean isValid = compiler.getTask(
                             new StringWriter(), new InMemory(files, main), diagnostics, options(), null, sources)
                     .call();
@@ -118,7 +122,7 @@ final class Compilation {
                 "-Xmaxerrs",
                 "10000",
                 "--limit-modules",
-                String.join(",", Jdk.MODULES));
+                String.join(",", Jdk.modules(program.edition())));
         options.addAll(program.command().program().options());
         Collections.addAll(options, "-source", String.valueOf(Runtime.version().feature()));
         return options;
@@ -143,6 +147,10 @@ final class Compilation {
                 .map(this::describe)
                 .collect(Collectors.joining("; "));
         String message = program.command().main() + " does not compile: " + shown;
+        if (shown.contains("class file has wrong version")) {
+            return new NotStartedException(
+                    message + ". Set JAVA_HOME to the newer JDK for which that file is compiled");
+        }
         return relevant.stream()
                         .anyMatch(error -> error.getCode().matches("compiler.err.(doesnt.exist|package.not.visible)"))
                 ? new NotStartedException(

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class DataFiles {
 
     private static final int DEPTH_MAX = 6;
+    private static final String NOT_DATA = "\\..*|dsim-.*";
     private static final Splitter WORDS = Splitter.onPattern("\\P{L}+").omitEmptyStrings();
     private static final Pattern LITERAL = Pattern.compile("\"[^\"\\n]*\"");
     private static final Pattern LISTS = Pattern.compile("\\.(?:listFiles|list|walk|newDirectoryStream)\\(");
@@ -35,6 +36,28 @@ final class DataFiles {
             LITERAL.matcher(source.text()).results().forEach(found -> addText(found.group()));
             WORDS.split(source.packagePath()).forEach(words::add);
             lists |= LISTS.matcher(source.text()).find();
+        }
+    }
+
+    /** Adds all files in the directories that the class path names, except those in which the user works. */
+    void addResources(ClassPath program, Path folder, Path cwd) {
+        words.add("properties"); // a ResourceBundle is named without it
+        for (Path directory : program.directories()) {
+            if (!folder.startsWith(directory) && !cwd.startsWith(directory)) {
+                addAll(directory, 0);
+            }
+        }
+    }
+
+    private void addAll(Path directory, int depth) {
+        for (File entry : ClassPath.list(directory)) {
+            if (entry.getName().matches(NOT_DATA) || ClassPath.isCompiledSource(entry.toPath())) {
+                continue;
+            } else if (entry.isFile()) {
+                files.add(entry.toPath());
+            } else if (depth < ClassPath.DEPTH_MAX) {
+                addAll(entry.toPath(), depth + 1);
+            }
         }
     }
 
@@ -72,7 +95,7 @@ final class DataFiles {
             if (entry.isDirectory()) {
                 if (isNamed
                         && depth < DEPTH_MAX
-                        && !entry.getName().matches("\\..*|dsim-.*")
+                        && !entry.getName().matches(NOT_DATA)
                         && !directories.contains(entry.toPath())) {
                     search(entry.toPath(), depth + 1);
                 }

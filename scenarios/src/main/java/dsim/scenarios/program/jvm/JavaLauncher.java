@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.random.Seed;
 import dsim.scenarios.program.JavaCommand;
 import dsim.scenarios.program.Language;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import dsim.scenarios.program.process.Launcher;
 import dsim.scenarios.program.process.ProgramNode;
 import java.io.IOException;
@@ -37,9 +38,13 @@ public final class JavaLauncher implements Launcher {
         for (ProgramNode node : group) {
             JavaCommand command = JavaCommand.parse(node.commandLine());
             if (programs.add(command.program())) {
-                ClassPath program = new ClassPath(command, folder(node));
+                ClassPath program =
+                        new ClassPath(command, folder(node), node.config().edition());
                 files.addAll(program.files());
                 data.addProgram(program);
+                if (program.edition().isAtLeast(Edition.FOURTH)) {
+                    data.addResources(program, folder(node), cwd(node));
+                }
             }
             List<String> input =
                     Lists.transform(node.config().input(), line -> line.expand(node.name(), node.number(), any -> 0));
@@ -61,20 +66,23 @@ public final class JavaLauncher implements Launcher {
         return Path.of(node.config().folder()).toRealPath();
     }
 
-    /** A source without a package is started in its directory; nobody starts Java in the directory of a package. */
+    /** A source without a package is started in its directory, unless that is the one of a Maven or Gradle project. */
     @Override
     public Path cwd(ProgramNode node) throws IOException {
         if (node.givenCwd().isPresent()) {
             return folder(node).resolve(node.givenCwd().get()).toRealPath();
         }
-        return ClassPath.mainSource(JavaCommand.parse(node.commandLine()), folder(node))
+        Edition edition = node.config().edition();
+        return ClassPath.mainSource(JavaCommand.parse(node.commandLine()), folder(node), edition)
                 .filter(source -> source.packagePath().isEmpty())
                 .map(Source::root)
+                .filter(root ->
+                        !edition.isAtLeast(Edition.FOURTH) || !root.toString().matches(".*/src/(main|test)/java"))
                 .orElse(folder(node));
     }
 
     @Override
     public Session open(Seed seed, List<ProgramNode> nodes) throws IOException {
-        return new JavaSession(nodes);
+        return new JavaSession(seed, nodes);
     }
 }

@@ -5,8 +5,12 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.node.start.Node;
+import dsim.random.Rng;
+import dsim.random.Seed;
+import dsim.random.StreamKey;
 import dsim.scenarios.program.JavaCommand;
 import dsim.scenarios.program.NotStartedException;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import dsim.scenarios.program.process.Directories;
 import dsim.scenarios.program.process.Launcher;
 import dsim.scenarios.program.process.NodeConnection;
@@ -18,12 +22,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,18 +44,31 @@ final class JavaSession implements Launcher.Session {
     /** Removes the directory when its input ends, which it also does if dsim is killed. */
     private static final String CLEANER = "trap '' INT HUP TERM; read line; rm -rf \"$0\"";
 
+    /** A JVM takes about so many process ids for its threads. */
+    private static final int IDS_PER_PROCESS = 20;
+
     private final Cache cache = Cache.open();
-    private final Jdk jdk = new Jdk(cache);
-    private final Map<String, RewrittenProgram> programs = new LinkedHashMap<>();
+    private final Map<Edition, Jdk> jdks = new EnumMap<>(Edition.class);
+    private final Map<String, BuiltProgram> programs = new LinkedHashMap<>();
+
+    /** By the key of their program: its own classes, and those of its libraries. */
+    private final Map<String, ImmutableList<RewrittenClasses>> rewritten = new LinkedHashMap<>();
+
+    private final long orderSeed;
+    private int nextProcessId;
     private final Path directory;
     private final Process cleaner;
 
-    JavaSession(List<ProgramNode> nodes) throws IOException {
-        Map<List<Object>, RewrittenProgram> built = new HashMap<>();
+    JavaSession(Seed seed, List<ProgramNode> nodes) throws IOException {
+        Rng random = new Rng(StreamKey.of(seed, "java"));
+        orderSeed = random.nextLong();
+        nextProcessId = 1000 + random.below(30_000);
+        Map<List<Object>, BuiltProgram> built = new HashMap<>();
         for (ProgramNode node : nodes) {
             JavaCommand command = JavaCommand.parse(node.commandLine());
             Path folder = JavaLauncher.folder(node);
-            List<Object> key = ImmutableList.of(folder, command.program());
+            List<Object> key =
+                    ImmutableList.of(folder, command.program(), node.config().edition());
             if (!built.containsKey(key)) {
                 built.put(key, build(node, command, folder));
             }
@@ -57,9 +78,24 @@ final class JavaSession implements Launcher.Session {
         cleaner = new ProcessBuilder("/bin/sh", "-c", CLEANER, directory.toString()).start();
     }
 
-    private RewrittenProgram build(ProgramNode node, JavaCommand command, Path folder) throws IOException {
+    private BuiltProgram build(ProgramNode node, JavaCommand command, Path folder) throws IOException {
+        Edition edition = node.config().edition();
+        if (!jdks.containsKey(edition)) {
+            jdks.put(edition, new Jdk(cache, edition));
+        }
+        Jdk jdk = requireNonNull(jdks.get(edition));
         try {
-            return new ProgramBuilder(cache, jdk, new ClassPath(command, folder), folder).build();
+            BuiltProgram program =
+                    new ProgramBuilder(cache, jdk, new ClassPath(command, folder, edition), folder).build();
+            Set<Path> jars = program.given().jars();
+            Path own = cache.get("classes-" + program.key(), empty -> {});
+            Path libraries = cache.get("libraries-" + CacheKeys.of(jdk.fingerprint(), jars), empty -> {});
+            rewritten.putIfAbsent(
+                    program.key(),
+                    ImmutableList.of(
+                            new RewrittenClasses(own, program.classPath(), program::isOwn),
+                            new RewrittenClasses(libraries, jars, any -> false)));
+            return program;
         } catch (NotStartedException e) {
             throw e.in(node.group());
         }
@@ -74,12 +110,22 @@ final class JavaSession implements Launcher.Session {
     public NodeProcess start(Launcher.Start start) throws IOException {
         String name = start.node().name();
         JavaCommand command = JavaCommand.parse(start.commandLine());
-        RewrittenProgram program = requireNonNull(programs.get(name));
-        List<String> words = jdk.command(command.options());
-        Collections.addAll(words, "-cp", classPath(command, program), Node.class.getName());
+        BuiltProgram program = requireNonNull(programs.get(name));
+        ImmutableList<RewrittenClasses> classes = requireNonNull(rewritten.get(program.key()));
+        Jdk jdk = requireNonNull(jdks.get(program.given().edition()));
+        Mounts mounts = new Mounts(JavaLauncher.folder(start.node()));
+        List<String> words = jdk.command(command.options(), directory);
+        List<String> classPath = classPath(program, mounts);
+        boolean isSetByNode = program.given().edition().isAtLeast(Edition.FOURTH);
+        Collections.addAll(
+                words,
+                "-cp",
+                isSetByNode ? "/dsim/none" : String.join(File.pathSeparator, classPath),
+                Node.class.getName());
+        nextProcessId += IDS_PER_PROCESS;
         Path cwd = Path.of(String.valueOf(start.setup().get("cwd")));
-        JvmProcess process =
-                new JvmProcess(name, program, words, command.environment(), cwd, directory.resolve(name + ".log"));
+        JvmProcess process = new JvmProcess(
+                name, program, classes, words, command.environment(), cwd, directory.resolve(name + ".log"));
         try {
             greet(
                     process,
@@ -87,7 +133,19 @@ final class JavaSession implements Launcher.Session {
                             .putAll(start.setup())
                             .put("main", program.main())
                             .put("arguments", command.arguments())
-                            .put("classes", program.ownClasses())
+                            .put("classes", program.ownClasses().asList())
+                            .put(
+                                    "rewritten",
+                                    classes.stream()
+                                            .map(RewrittenClasses::directory)
+                                            .toList())
+                            .put("path", classPath)
+                            .put("mounts", mounts.pairs())
+                            .put("folder", JavaLauncher.folder(start.node()))
+                            .put("options", command.options())
+                            .put("hidden", jdk.hiddenPackages())
+                            .put("order", Long.toUnsignedString(orderSeed + start.hashNumber()))
+                            .put("pid", nextProcessId)
                             .put("cache", cache.root())
                             .buildOrThrow());
         } catch (IOException e) {
@@ -101,15 +159,23 @@ final class JavaSession implements Launcher.Session {
     }
 
     /** The registry of RMI needs the remote interfaces of what is bound in it, so it sees the classes of all programs. */
-    private String classPath(JavaCommand command, RewrittenProgram program) {
-        Stream<RewrittenProgram> seen = command.kind() == JavaCommand.Kind.REGISTRY
-                ? Stream.concat(Stream.of(program), programs.values().stream())
-                : Stream.of(program);
-        return seen.flatMap(each -> each.classPath().stream())
+    private List<String> classPath(BuiltProgram program, Mounts mounts) throws IOException {
+        Set<BuiltProgram> seen = new LinkedHashSet<>(ImmutableList.of(program));
+        if (program.given().command().kind() == JavaCommand.Kind.REGISTRY) {
+            seen.addAll(programs.values());
+        }
+        boolean isFourth = program.given().edition().isAtLeast(Edition.FOURTH);
+        List<Path> entries = new ArrayList<>();
+        for (BuiltProgram each : seen) {
+            entries.addAll(isFourth ? each.classPath() : RewrittenJars.classPath(cache, each));
+        }
+        if (!isFourth) {
+            entries.sort(Comparator.comparing(path -> !path.startsWith(cache.root())));
+        }
+        return entries.stream()
                 .distinct()
-                .sorted(Comparator.comparing(path -> !path.startsWith(cache.root())))
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+                .map(path -> isFourth ? mounts.add(path, !path.startsWith(cache.root())) : path.toString())
+                .toList();
     }
 
     /** Waits until the JVM has booted, and sends what {@code dsim.node.start.Setup} reads. */
@@ -127,6 +193,7 @@ final class JavaSession implements Launcher.Session {
 
     @Override
     public void close() {
+        rewritten.values().forEach(classes -> classes.forEach(RewrittenClasses::close));
         Directories.remove(directory);
         cleaner.destroyForcibly();
     }

@@ -5,16 +5,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
+import dsim.scenarios.program.ProgramSettings.Edition;
+import dsim.scenarios.program.jvm.rewrite.JdkImage;
 import dsim.scenarios.program.jvm.rewrite.JdkRewriter;
 import dsim.scenarios.program.jvm.rewrite.RuntimeClasses;
+import dsim.scenarios.program.process.Directories;
 import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The JDK on which dsim runs, prepared for nodes. */
 final class Jdk {
@@ -52,13 +59,14 @@ final class Jdk {
             "jdk.unsupported",
             "jdk.zipfs");
 
-    static final ImmutableList<String> MODULES = WANTED.stream()
-            .filter(name -> ModuleFinder.ofSystem().find(name).isPresent())
-            .collect(toImmutableList());
+    private static final ImmutableList<String> WANTED_IN_FOURTH =
+            ImmutableList.of("java.instrument", "java.sql.rowset", "java.xml.crypto", "jdk.jfr", "jdk.security.auth");
 
     /** They come before the options of the program, which may change them. */
     private static final ImmutableList<String> DEFAULTS = ImmutableList.of(
+            "-XX:+UnlockExperimentalVMOptions",
             "-Xmx512m",
+            "-XX:ActiveProcessorCount=4",
             "-Duser.timezone=UTC",
             "-Duser.language=en",
             "-Duser.country=US",
@@ -69,15 +77,10 @@ final class Jdk {
 
     private static final ImmutableList<String> FIXED = ImmutableList.of(
             "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UnlockExperimentalVMOptions",
             "-XX:+UnlockDiagnosticVMOptions",
-            // the same in each run: identity hashes are a counter, virtual threads are ordinary ones, and exceptions
-            // keep their stack
-            "-XX:hashCode=3",
+            // the same in each run: virtual threads are ordinary ones, and exceptions keep their stack
             "-XX:-VMContinuations",
             "-XX:-OmitStackTraceInFastThrow",
-            "-XX:ActiveProcessorCount=4",
-            "-XX:+DisableExplicitGC",
             // the JVM expects some of the rewritten methods to be synchronized
             "-XX:-CheckIntrinsics",
             // a small process that starts fast, and leaves no files
@@ -85,7 +88,6 @@ final class Jdk {
             "-XX:CICompilerCount=1",
             "-XX:+UseSerialGC",
             "-Xms8m",
-            "-Xshare:off",
             "-XX:-UsePerfData",
             "-XX:+DisableAttachMechanism",
             "-XX:+ErrorFileToStderr",
@@ -95,8 +97,22 @@ final class Jdk {
             "-Djava.net.useSystemProxies=false",
             "-Djava.awt.headless=true");
 
+    /** Identity hashes are one counter. */
+    private static final ImmutableList<String> UP_TO_THIRD =
+            ImmutableList.of("-XX:hashCode=3", "-XX:+DisableExplicitGC");
+
+    /** The runtime assigns identity hashes, and the properties are the same on each machine. */
+    private static final ImmutableList<String> FROM_FOURTH =
+            ImmutableList.of("-XX:hashCode=2", "-Dos.version=6.1.0", "-Duser.name=user", "-Duser.home=" + Mounts.HOME);
+
+    private final Edition edition;
+    private final ImmutableList<String> modules;
     private final String fingerprint;
     private final Path patches;
+
+    /** The home of a JDK from which nodes start faster, and run alike. */
+    private final Optional<Path> image;
+
     private final ImmutableSet<String> packages = RuntimeClasses.packages();
 
     /**
@@ -104,16 +120,45 @@ final class Jdk {
      *
      * @throws ProgramException if the runtime does not fit it
      */
-    Jdk(Cache cache) throws IOException {
+    Jdk(Cache cache, Edition edition) throws IOException {
+        this.edition = edition.isAtLeast(Edition.FOURTH) ? Edition.FOURTH : Edition.THIRD;
+        this.modules = modules(edition);
         String identity = String.join(
                 " ",
                 HOME.toString(),
+                this.edition.name(),
                 Runtime.version().toString(),
                 String.valueOf(HOME.resolve("lib/modules").toFile().length()),
                 RuntimeClasses.fingerprint());
         this.fingerprint =
                 Hashing.sha256().hashString(identity, UTF_8).toString().substring(0, 16);
-        this.patches = cache.get("jdk-" + version() + "-" + fingerprint, Jdk::rewrite);
+        this.patches = cache.get("jdk-" + version() + "-" + fingerprint, this::rewrite);
+        boolean mayUseImage =
+                edition.isAtLeast(Edition.FOURTH) && !patches.toString().contains(":");
+        this.image = mayUseImage
+                ? Optional.of(JdkImage.homeIn(cache.get("image-" + version() + "-" + fingerprint, this::buildImage)))
+                        .filter(Files::isDirectory)
+                : Optional.empty();
+    }
+
+    /** The modules that programs see. */
+    static ImmutableList<String> modules(Edition edition) {
+        return Stream.concat(
+                        WANTED.stream(), edition.isAtLeast(Edition.FOURTH) ? WANTED_IN_FOURTH.stream() : Stream.empty())
+                .filter(name -> ModuleFinder.ofSystem().find(name).isPresent())
+                .collect(toImmutableList());
+    }
+
+    /** The exported packages of the other modules, such as {@code com.sun.jdi=jdk.jdi}. */
+    ImmutableList<String> hiddenPackages() {
+        return ModuleFinder.ofSystem().findAll().stream()
+                .map(ModuleReference::descriptor)
+                .filter(module -> !modules.contains(module.name()))
+                .flatMap(module -> module.exports().stream()
+                        .filter(export -> !export.isQualified())
+                        .map(export -> export.source() + "=" + module.name()))
+                .sorted()
+                .collect(toImmutableList());
     }
 
     /** Such as {@code 17.0.15}. */
@@ -126,13 +171,13 @@ final class Jdk {
         return fingerprint;
     }
 
-    private static void rewrite(Path directory) throws IOException {
+    private void rewrite(Path directory) throws IOException {
         System.err.println("Preparing JDK " + version() + " for Java programs; this takes some seconds, once.");
         List<String> missing;
         try {
             missing = System.getProperty("java.vm.name").contains("OpenJ9")
                     ? ImmutableList.of("the HotSpot JVM")
-                    : JdkRewriter.rewrite(MODULES, directory);
+                    : JdkRewriter.rewrite(modules, edition, directory);
         } catch (IllegalArgumentException e) {
             missing = ImmutableList.of("a known format of class files");
         }
@@ -142,16 +187,43 @@ final class Jdk {
         }
     }
 
-    /** The command that starts the JVM of a node, up to its class path. */
-    List<String> command(List<String> programOptions) {
-        List<String> words = Lists.newArrayList(HOME.resolve("bin/java").toString());
-        words.addAll(DEFAULTS);
-        words.addAll(programOptions);
-        words.addAll(FIXED);
-        words.add("--limit-modules=" + String.join(",", MODULES));
+    /** The directory stays empty if that fails, so that it is not tried again. */
+    private void buildImage(Path directory) throws IOException {
+        try {
+            JdkImage.build(modules, patches, options(ImmutableList.of()), directory);
+        } catch (IOException e) {
+            Directories.remove(directory);
+            Files.createDirectories(directory);
+        }
+    }
+
+    private List<String> options(List<String> programOptions) {
+        return ImmutableList.copyOf(Iterables.concat(
+                DEFAULTS, edition.isAtLeast(Edition.FOURTH) ? FROM_FOURTH : UP_TO_THIRD, programOptions, FIXED));
+    }
+
+    /**
+     * The command that starts the JVM of a node, up to its class path.
+     *
+     * @param scratch a directory for a link to the cache, since a list of paths cannot have one with a colon
+     */
+    List<String> command(List<String> programOptions, Path scratch) throws IOException {
+        List<String> words =
+                Lists.newArrayList(image.orElse(HOME).resolve("bin/java").toString());
+        words.addAll(options(programOptions));
+        if (image.isPresent()) {
+            words.add("-XX:ArchiveRelocationMode=0");
+            return words;
+        }
+        Path jars = patches.toString().contains(":") ? scratch.resolve(fingerprint) : patches;
+        if (!Files.exists(jars)) {
+            Files.createSymbolicLink(jars, patches);
+        }
+        words.add("-Xshare:off");
+        words.add("--limit-modules=" + String.join(",", modules));
         List<String> readers = Lists.newArrayList("ALL-UNNAMED");
-        for (String module : MODULES) {
-            Path jar = JdkRewriter.jarOf(module, patches);
+        for (String module : modules) {
+            Path jar = JdkRewriter.jarOf(module, jars);
             if (Files.exists(jar)) {
                 words.add("--patch-module=" + module + "=" + jar);
                 readers.add(module);

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,12 +43,17 @@ final class JvmProcess implements NodeProcess {
     private static final Pattern INITIALIZER =
             Pattern.compile("waiting on the Class initialization monitor for (\\S+)");
 
+    /** A dump of the threads ends with the state of the heap. With a full one, the collector takes all the time. */
+    private static final Pattern FULL_HEAP = Pattern.compile(
+            "OutOfMemoryError|eden +space \\d+K, +(9\\d|100)% used(?s:.*)the +space \\d+K, +(99|100)% used");
+
     /** A pipe has no timeout, so this ends a process that is late. */
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setDaemon(true).build());
 
     private final String node;
-    private final RewrittenProgram program;
+    private final BuiltProgram program;
+    private final List<RewrittenClasses> rewritten;
     private final Path log;
     private final Process process;
     private final Future<?> timer;
@@ -56,7 +62,8 @@ final class JvmProcess implements NodeProcess {
 
     JvmProcess(
             String node,
-            RewrittenProgram program,
+            BuiltProgram program,
+            List<RewrittenClasses> rewritten,
             List<String> command,
             Map<String, String> variables,
             Path cwd,
@@ -64,6 +71,7 @@ final class JvmProcess implements NodeProcess {
             throws IOException {
         this.node = node;
         this.program = program;
+        this.rewritten = rewritten;
         this.log = log;
         ProcessBuilder builder = new ProcessBuilder(ImmutableList.<String>builder()
                         .add("/bin/sh", "-c", WRAPPER, "sh")
@@ -106,6 +114,20 @@ final class JvmProcess implements NodeProcess {
             throw isLate ? new SocketTimeoutException() : e;
         } finally {
             deadline = OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public Optional<String> answer(List<String> words) {
+        if (!words.get(0).equals("rewrite")) {
+            return Optional.empty();
+        }
+        RewrittenClasses classes = rewritten.get(Integer.parseInt(words.get(1)));
+        try {
+            return Optional.of(String.valueOf(classes.add(HexFormat.of().parseHex(words.get(2)))));
+        } catch (IOException e) {
+            throw new ProgramException(
+                    "'" + classes.directory() + "' cannot be written; XDG_CACHE_HOME selects another cache", e);
         }
     }
 
@@ -163,6 +185,11 @@ final class JvmProcess implements NodeProcess {
                             + " while its static initializer waits in another thread is not supported in the simulator");
         }
         return place;
+    }
+
+    @Override
+    public boolean isOutOfMemory() {
+        return FULL_HEAP.matcher(log()).find();
     }
 
     @Override

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
+import dsim.reports.table.SavedText;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.SimpleJavaFileObject;
 
-/** A source file. Its text is UTF-8, or else ISO 8859-1, in which older editors write comments. */
+/** A source file, decoded like a table. Up to edition 3, its text is UTF-8, or else ISO 8859-1. */
 final class Source extends SimpleJavaFileObject {
 
     private static final Pattern COMMENT = Pattern.compile("//.*|(?s)/\\*.*?\\*/");
@@ -22,11 +24,21 @@ final class Source extends SimpleJavaFileObject {
     private final Path file;
     private final String text;
 
-    Source(Path file) throws IOException {
+    Source(Path file, Edition edition) throws IOException {
         super(file.toUri(), Kind.SOURCE);
         this.file = file;
-        byte[] bytes = Files.readAllBytes(file);
-        this.text = new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : ISO_8859_1).replaceFirst("^\uFEFF", "");
+        this.text = decode(Files.readAllBytes(file), edition);
+    }
+
+    private static String decode(byte[] bytes, Edition edition) {
+        try {
+            if (edition.isAtLeast(Edition.FOURTH)) {
+                return SavedText.decode(bytes);
+            }
+        } catch (IllegalArgumentException notText) {
+            // the compiler names the file, if the program needs it
+        }
+        return new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : ISO_8859_1).replaceFirst("^\uFEFF", "");
     }
 
     static boolean isSource(String name) {

@@ -9,11 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /** The connection to the process of one node: lines of words. See {@code channel.py}. */
 public final class NodeConnection implements AutoCloseable {
 
     private static final int LINE_BYTES_MAX = 4 << 20;
+
+    /** So many requests begin the time of a step anew. A process with an empty cache makes one for each class that it loads. */
+    private static final int FREE_REQUESTS = 20_000;
+
     private static final Splitter WORDS = Splitter.on(' ');
 
     private final NodeProcess process;
@@ -24,6 +29,7 @@ public final class NodeConnection implements AutoCloseable {
     /** How long the current step has taken the process. The time in which dsim prints does not count. */
     private long waitedNanos;
 
+    private int requests;
     private boolean hasLocks;
 
     public NodeConnection(NodeProcess process, Duration stepLimit) {
@@ -60,6 +66,20 @@ public final class NodeConnection implements AutoCloseable {
      * @throws IOException if the process has ended
      */
     public List<String> receive() throws IOException {
+        while (true) {
+            List<String> words = receiveLine();
+            Optional<String> answer = process.answer(words);
+            if (answer.isEmpty()) {
+                return words;
+            }
+            send(answer.get());
+            if (++requests <= FREE_REQUESTS) {
+                waitedNanos = 0;
+            }
+        }
+    }
+
+    private List<String> receiveLine() throws IOException {
         flush();
         StringBuilder line = new StringBuilder();
         for (char next = read(); next != '\n'; next = read()) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The process of one node, as a stream of bytes in each direction. */
@@ -25,8 +26,18 @@ public interface NodeProcess {
      */
     void read(ByteBuffer into, Duration limit) throws IOException;
 
+    /** Answers a line that is a request to the launcher, and no part of the run; empty for any other line. */
+    default Optional<String> answer(List<String> words) {
+        return Optional.empty();
+    }
+
     /** Ends a process that does not answer, and finds the line that was running. */
     Optional<String> terminate();
+
+    /** Whether a process that has ended, or was terminated, had no memory left to go on or to report that. */
+    default boolean isOutOfMemory() {
+        return false;
+    }
 
     /** What has run, for a sentence such as "... was killed". */
     String description();

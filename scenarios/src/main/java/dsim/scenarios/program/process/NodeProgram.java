@@ -130,16 +130,23 @@ final class NodeProgram implements Program {
                 isRunning = execute(words.get(0), words.subList(1, words.size()));
             }
         } catch (SocketTimeoutException e) {
-            throw machine.limitReached(
-                    node.name() + " ran for " + STEP_LIMIT.toSeconds() + " s of real time without waiting"
-                            + process.process()
-                                    .terminate()
-                                    .map(place -> ", at " + place)
-                                    .orElse("")
-                            + ": an endless loop, or a call that blocks outside the simulation");
+            String place =
+                    process.process().terminate().map(line -> ", at " + line).orElse("");
+            requireMemory(place);
+            throw machine.limitReached(node.name() + " ran for " + STEP_LIMIT.toSeconds()
+                    + " s of real time without waiting" + place
+                    + ": an endless loop, or a call that blocks outside the simulation");
         } catch (IOException e) {
+            requireMemory("");
             throw new ProgramException(
                     process.process().description() + " was killed or has crashed, so the run has no result", e);
+        }
+    }
+
+    private void requireMemory(String place) {
+        if (process.process().isOutOfMemory()) {
+            throw machine.limitReached(node.name() + " has filled its heap (OutOfMemoryError)" + place
+                    + ": a leak, or too small a value of -Xmx");
         }
     }
 

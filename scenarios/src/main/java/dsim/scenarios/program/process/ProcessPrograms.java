@@ -124,9 +124,7 @@ public final class ProcessPrograms implements Programs {
                 ImmutableMap.copyOf(Maps.filterValues(
                         ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, unmatched), each -> each > 0)),
                 Stream.of(Variation.values())
-                        .filter(variation -> nodes.stream()
-                                .anyMatch(
-                                        node -> variation.concerns(node.config().language())))
+                        .filter(variation -> nodes.stream().anyMatch(node -> variation.concerns(node.config())))
                         .filter(variation ->
                                 nodes.stream().noneMatch(node -> node.config().varies(variation)))
                         .collect(ImmutableList.toImmutableList()),

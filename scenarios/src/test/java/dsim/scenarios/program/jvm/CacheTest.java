@@ -44,6 +44,20 @@ class CacheTest {
     }
 
     @Test
+    void buildsAgainWhatIsDamaged() throws IOException {
+        Cache cache = new Cache(root);
+        Cache.Builder builder = draft -> Files.writeString(draft.resolve("file"), "whole");
+        Path file = cache.get("entry", builder).resolve("file");
+
+        Files.writeString(file, "who");
+        String afterCut = Files.readString(cache.get("entry", builder).resolve("file"));
+        Files.delete(file);
+        String afterRemoval = Files.readString(cache.get("entry", builder).resolve("file"));
+
+        assertEquals(List.of("whole", "whole"), List.of(afterCut, afterRemoval));
+    }
+
+    @Test
     void keepsNothingOfAFailedBuild() throws IOException {
         Cache cache = new Cache(root);
 

@@ -25,11 +25,13 @@ final class HookInserter {
 
     private final Rules rules;
     private final ClassNode type;
+    private final String caller;
     private final ClassLoader classes;
     private boolean hasChanged;
 
-    /** The loader serves to read the superclasses. */
-    HookInserter(Rules rules, ClassNode type, ClassLoader classes) {
+    /** The caller is what {@link Hook#in} names the class. The loader serves to read the superclasses. */
+    HookInserter(Rules rules, ClassNode type, String caller, ClassLoader classes) {
+        this.caller = caller;
         this.rules = rules;
         this.type = type;
         this.classes = classes;
@@ -40,7 +42,7 @@ final class HookInserter {
     }
 
     private List<Rule> find(Hook.Place place, MethodInsnNode target) {
-        List<Rule> found = rules.find(place, type.name, target);
+        List<Rule> found = rules.find(place, caller, target);
         hasChanged |= !found.isEmpty();
         return found;
     }
@@ -79,7 +81,7 @@ final class HookInserter {
             code.add(new VarInsnNode(parameter.getOpcode(Opcodes.ILOAD), slot));
             slot += parameter.getSize();
         }
-        code.add(rule.call());
+        code.add(rule.callFor(method.desc));
         return code;
     }
 
@@ -90,7 +92,8 @@ final class HookInserter {
                 find(Hook.Place.ARGUMENT, call)
                         .forEach(rule ->
                                 method.instructions.insertBefore(call, replaceArguments(rule, call, method.maxLocals)));
-                find(Hook.Place.RESULT, call).forEach(rule -> method.instructions.insert(call, rule.call()));
+                find(Hook.Place.RESULT, call)
+                        .forEach(rule -> method.instructions.insert(call, rule.callFor(call.desc)));
                 replacement(call).ifPresent(hook -> method.instructions.set(call, hook));
             } else if (at instanceof InvokeDynamicInsnNode lambda
                     && lambda.bsm.getName().equals("metafactory")
@@ -103,7 +106,7 @@ final class HookInserter {
     }
 
     /** What a lambda captures must have exactly the types that its method takes. */
-    private static void redirect(InvokeDynamicInsnNode lambda, MethodInsnNode hook) {
+    static void redirect(InvokeDynamicInsnNode lambda, MethodInsnNode hook) {
         lambda.bsmArgs[1] = new Handle(Opcodes.H_INVOKESTATIC, hook.owner, hook.name, hook.desc, false);
         Type[] captured = Arrays.copyOf(Type.getArgumentTypes(hook.desc), Type.getArgumentCount(lambda.desc));
         lambda.desc = Type.getMethodDescriptor(Type.getReturnType(lambda.desc), captured);

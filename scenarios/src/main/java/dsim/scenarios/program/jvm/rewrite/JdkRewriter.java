@@ -2,8 +2,11 @@ package dsim.scenarios.program.jvm.rewrite;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import dsim.node.Hook;
+import dsim.node.Identities;
 import dsim.node.PrivateField;
 import dsim.node.Refusals;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,7 +26,9 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Rewrites the running JDK: for each module, it writes a jar with the classes that change, for {@code --patch-module}. */
 public final class JdkRewriter {
@@ -35,19 +40,26 @@ public final class JdkRewriter {
 
     private static final String HIDDEN_INTERRUPTED = "interruptedInSimulation";
 
-    private final Rules rules = RuntimeClasses.rules();
+    private static final String FILE_CALLS = "sun/nio/ch/FileDispatcherImpl";
+    private static final String SOCKET_CALLS = "sun/nio/ch/SocketDispatcher";
+
+    private final Edition edition;
+    private final Rules rules;
     private final NativeMethods natives = new NativeMethods();
     private boolean hasHiddenInterrupts;
 
-    private JdkRewriter() throws IOException {}
+    private JdkRewriter(Edition edition) throws IOException {
+        this.edition = edition;
+        this.rules = RuntimeClasses.rules(edition);
+    }
 
     /**
      * Writes a jar for each module that changes.
      *
      * @return what the runtime needs and this JDK lacks; if there is any, the jars are of no use
      */
-    public static List<String> rewrite(Collection<String> modules, Path directory) throws IOException {
-        JdkRewriter rewriter = new JdkRewriter();
+    public static List<String> rewrite(Collection<String> modules, Edition edition, Path directory) throws IOException {
+        JdkRewriter rewriter = new JdkRewriter(edition);
         for (String module : modules) {
             Map<String, byte[]> changed = rewriter.rewrite(module);
             if (module.equals("java.base")) {
@@ -73,16 +85,23 @@ public final class JdkRewriter {
                 modules.contains("java.rmi"),
                 "sun.management.",
                 modules.contains("java.management"),
+                "java.lang.management.",
+                modules.contains("java.management"),
+                "com.sun.management.",
+                modules.contains("jdk.management"),
+                "jdk.jfr.",
+                modules.contains("jdk.jfr"),
                 "sun.nio.ch.EPoll",
                 System.getProperty("os.name").equals("Linux"));
         Set<String> absent =
                 Maps.filterValues(optional, isPresent -> !isPresent).keySet();
         List<String> missing = new ArrayList<>();
         rules.unused().stream()
+                .filter(rule -> !rule.caller().equals(Hook.PROGRAMS))
                 .filter(rule -> absent.stream().noneMatch(rule.toString()::contains))
                 .forEach(rule -> missing.add(rule.toString()));
         Stream.of(PrivateField.values())
-                .filter(field -> !field.exists())
+                .filter(field -> !field.exists() && absent.stream().noneMatch(field.toString()::contains))
                 .forEach(field -> missing.add(field.toString()));
         if (!hasHiddenInterrupts) {
             missing.add("java.lang.Thread." + INTERRUPTED);
@@ -107,7 +126,7 @@ public final class JdkRewriter {
         ClassReader reader = new ClassReader(bytes);
         ClassNode type = new ClassNode();
         reader.accept(type, 0);
-        HookInserter hooks = new HookInserter(rules, type, ClassLoader.getSystemClassLoader());
+        HookInserter hooks = new HookInserter(rules, type, type.name, ClassLoader.getSystemClassLoader());
         boolean hasChanged = false;
         for (MethodNode method : type.methods) {
             hooks.atCalls(method);
@@ -115,6 +134,11 @@ public final class JdkRewriter {
             hooks.atMethod(method);
             hasChanged |= natives.guard(type, method);
             hasChanged |= hideInterrupts(method);
+            hasChanged |= treatPipeAsSocket(type, method);
+            if (edition.isAtLeast(Edition.FOURTH)) {
+                hasChanged |= IdentityHashes.insert(method);
+                hasChanged |= replaceSalt(method);
+            }
         }
         if (type.name.equals(THREAD)) {
             type.fields.add(new FieldNode(Opcodes.ACC_VOLATILE, HIDDEN_INTERRUPTED, "Z", null, null));
@@ -136,6 +160,37 @@ public final class JdkRewriter {
             }
         }
         hasHiddenInterrupts |= hasAny;
+        return hasAny;
+    }
+
+    /** Later releases of the JDK do this themselves. */
+    private static boolean treatPipeAsSocket(ClassNode type, MethodNode method) {
+        if (!method.name.equals("<clinit>") || !type.name.matches("sun/nio/ch/(Source|Sink)ChannelImpl")) {
+            return false;
+        }
+        for (AbstractInsnNode at : method.instructions) {
+            if (at instanceof TypeInsnNode creation && creation.desc.equals(FILE_CALLS)) {
+                creation.desc = SOCKET_CALLS;
+            } else if (at instanceof MethodInsnNode call && call.owner.equals(FILE_CALLS)) {
+                call.owner = SOCKET_CALLS;
+            }
+        }
+        return true;
+    }
+
+    /** The JDK draws the order of {@code Set.of} while it boots, before the seed is known. */
+    private static boolean replaceSalt(MethodNode method) {
+        boolean hasAny = false;
+        for (AbstractInsnNode at : method.instructions.toArray()) {
+            if (at instanceof FieldInsnNode field
+                    && field.getOpcode() == Opcodes.GETSTATIC
+                    && field.owner.equals("java/util/ImmutableCollections")
+                    && field.name.matches("SALT32L|REVERSE")) {
+                String name = field.name.equals("REVERSE") ? "iteratesBackwards" : "iterationSalt";
+                method.instructions.set(at, Code.call(Identities.class, name, "()" + field.desc));
+                hasAny = true;
+            }
+        }
         return hasAny;
     }
 }

@@ -3,7 +3,10 @@ package dsim.scenarios.program.jvm.rewrite;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dsim.node.BusyLoops;
+import dsim.node.Hook;
+import dsim.node.Memory;
 import dsim.node.Switches;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,6 +19,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -26,14 +30,17 @@ import org.objectweb.asm.tree.MethodNode;
 /** Rewrites the classes of a program and of its libraries: as those of the JDK, and so that loops count and threads can be stopped. */
 public final class ProgramRewriter {
 
-    private final Rules rules = RuntimeClasses.rules();
+    private final Rules rules;
+    private final boolean isFourth;
     private final ClassLoader classes;
     private final InitializerGuards initializers;
 
     /** The loader serves to read the superclasses. */
-    public ProgramRewriter(ClassLoader classes) throws IOException {
+    public ProgramRewriter(ClassLoader classes, Edition edition) throws IOException {
+        this.rules = RuntimeClasses.rules(edition);
+        this.isFourth = edition.isAtLeast(Edition.FOURTH);
         this.classes = classes;
-        this.initializers = new InitializerGuards(classes);
+        this.initializers = new InitializerGuards(classes, isFourth);
     }
 
     /**
@@ -59,12 +66,25 @@ public final class ProgramRewriter {
     private byte[] rewrite(byte[] bytes, boolean isOwn, Set<String> tooLarge) {
         ClassNode type = new ClassNode();
         new ClassReader(bytes).accept(type, 0);
-        HookInserter hooks = new HookInserter(rules, type, classes);
+        if (isFourth) {
+            SerialVersions.keep(type, classes);
+            initializers.bridgeReferences(type);
+        }
+        HookInserter hooks = new HookInserter(rules, type, Hook.PROGRAMS, classes);
         for (MethodNode method : type.methods) {
             Map<LabelNode, Integer> loops = loops(method.instructions, isOwn);
-            if (isOwn && !tooLarge.contains(method.name + method.desc)) {
+            boolean hasRoom = !tooLarge.contains(method.name + method.desc);
+            if (isOwn && hasRoom) {
                 markPlaces(type, method);
+            }
+            if ((isOwn || isFourth) && hasRoom) {
                 initializers.insert(type, method);
+            }
+            if (isFourth) {
+                IdentityHashes.insert(method);
+            }
+            if (isFourth && isOwn && method.name.equals("main") && method.instructions.size() > 0) {
+                watchMemory(type, method);
             }
             loops.forEach((head, work) -> charge(method.instructions, head, work));
             hooks.atCalls(method);
@@ -74,6 +94,16 @@ public final class ProgramRewriter {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
+    }
+
+    /** The reflection that calls {@code main} needs memory to pass an {@code OutOfMemoryError} on. */
+    private static void watchMemory(ClassNode type, MethodNode method) {
+        VirtualMonitors.enclose(type, method, new InsnList(), InsnList::new);
+        method.instructions.insertBefore(
+                method.instructions.getLast(),
+                Code.of(
+                        new InsnNode(Opcodes.DUP),
+                        Code.call(Memory.class, "beforeReporting", "(Ljava/lang/Throwable;)V")));
     }
 
     /** The head of each loop, with the work of a round. */

@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dsim.node.Hook;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * One target of a {@link Hook}.
@@ -39,11 +42,15 @@ record Rule(Method method, ImmutableList<Target> targets, String caller) {
         }
     }
 
-    /** The rules of a method of the runtime, for the running JDK. */
-    static Stream<Rule> of(Method method) {
+    /** The rules of a method of the runtime, for the running JDK and an edition. */
+    static Stream<Rule> of(Method method, Edition edition) {
         Hook hook = method.getAnnotation(Hook.class);
         int release = Runtime.version().feature();
-        if (hook == null || release < hook.since() || release > hook.until()) {
+        if (hook == null
+                || release < hook.since()
+                || release > hook.until()
+                || edition.number() < hook.firstEdition()
+                || edition.number() > hook.lastEdition()) {
             return Stream.empty();
         }
         List<String> callers = hook.in().length == 0 ? ImmutableList.of("") : Arrays.asList(hook.in());
@@ -65,6 +72,16 @@ record Rule(Method method, ImmutableList<Target> targets, String caller) {
                 Type.getMethodDescriptor(method));
     }
 
+    /** The call, with the result that a target has. A hook returns {@code Object} for a type that it cannot name. */
+    InsnList callFor(String descriptor) {
+        InsnList code = Code.of(call());
+        if (method.getReturnType() == Object.class) {
+            code.add(new TypeInsnNode(
+                    Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName()));
+        }
+        return code;
+    }
+
     /** Whether the rule is about a method, and the types fit. The JVM does not verify its own classes, so it would just crash. */
     boolean matches(String owner, String name, String descriptor, boolean isStatic) {
         if (targets.stream().noneMatch(target -> target.matches(owner, name, descriptor))) {
@@ -76,7 +93,10 @@ record Rule(Method method, ImmutableList<Target> targets, String caller) {
             arguments.add(0, Type.getObjectType(owner));
         }
         Type result = Type.getReturnType(descriptor);
-        boolean returnsSame = result.equals(Type.getReturnType(method));
+        boolean returnsSame = result.equals(Type.getReturnType(method))
+                || method.getReturnType() == Object.class
+                        && result.getSort() == Type.OBJECT
+                        && place != Hook.Place.CALL;
         return switch (place) {
             case BODY -> returnsSame && takesFirstOf(arguments);
             case ENTRY, RETURN -> takesFirstOf(arguments) && !(isStatic && name.equals("run"));

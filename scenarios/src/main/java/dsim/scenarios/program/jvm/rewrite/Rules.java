@@ -3,6 +3,7 @@ package dsim.scenarios.program.jvm.rewrite;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import dsim.node.Hook;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,8 +22,8 @@ final class Rules {
     private final ImmutableListMultimap<String, Rule> byName;
     private final Set<Rule> unused;
 
-    Rules(Stream<Method> methods) {
-        unused = methods.flatMap(Rule::of)
+    Rules(Stream<Method> methods, Edition edition) {
+        unused = methods.flatMap(method -> Rule.of(method, edition))
                 .sorted(Comparator.comparing((Rule rule) -> rule.caller().isEmpty())
                         .thenComparing(rule -> rule.method().toString()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));

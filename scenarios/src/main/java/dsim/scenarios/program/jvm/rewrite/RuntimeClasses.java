@@ -8,6 +8,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
 import dsim.node.Hook;
 import dsim.node.Unsafe;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URI;
@@ -65,10 +66,12 @@ public final class RuntimeClasses {
         return classes;
     }
 
-    static Rules rules() throws IOException {
-        return new Rules(filesBelow(RUNTIME).stream()
-                .map(RuntimeClasses::load)
-                .flatMap(type -> Stream.of(type.getDeclaredMethods())));
+    static Rules rules(Edition edition) throws IOException {
+        return new Rules(
+                filesBelow(RUNTIME).stream()
+                        .map(RuntimeClasses::load)
+                        .flatMap(type -> Stream.of(type.getDeclaredMethods())),
+                edition);
     }
 
     /** The class is not initialized, which only works in a node. */

@@ -3,6 +3,7 @@ package dsim.scenarios.program.jvm.rewrite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.node.Hook;
+import dsim.scenarios.program.ProgramSettings.Edition;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +28,7 @@ class RulesTest {
     })
     void countsARuleAsUsedOnlyIfNameAndTypesFit(String owner, String descriptor, boolean fits)
             throws NoSuchMethodException {
-        Rules rules = new Rules(Stream.of(RulesTest.class.getMethod("close", int.class)));
+        Rules rules = new Rules(Stream.of(RulesTest.class.getMethod("close", int.class)), Edition.FOURTH);
 
         rules.find(Hook.Place.BODY, owner, new MethodInsnNode(Opcodes.INVOKESTATIC, owner, "close", descriptor));
 

@@ -1,0 +1,17 @@
+package dsim.node;
+
+/** The key {@code edition} of the node's group. What a program sees changes only with it, so that old records replay. */
+public final class Edition {
+
+    private static long number;
+
+    private Edition() {}
+
+    public static void start(long edition) {
+        number = edition;
+    }
+
+    public static boolean isAtLeast(int edition) {
+        return number >= edition;
+    }
+}

@@ -1,0 +1,115 @@
+package dsim.node;
+
+import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.CALL;
+import static dsim.node.Hook.Place.ENTRY;
+import static dsim.node.Hook.Place.RESULT;
+
+import java.lang.ref.Reference;
+import java.security.AccessController;
+import java.security.PrivilegedAction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Hides the garbage collector from the program. */
+public final class Memory {
+
+    private static final long HEAP_BYTES = 256 << 20;
+
+    private static final int RESERVE_BYTES = 1 << 20;
+    private static final String CLEANER = "jdk/internal/ref/Cleaner.create";
+
+    private static final List<Object> REFERENTS = new ArrayList<>();
+
+    /** Those of the direct buffers. The thread of the JDK that would run them never gets the baton. */
+    private static final List<Reference<?>> CLEANERS = new ArrayList<>();
+
+    private static boolean isCleanerOfBuffer;
+
+    /** Room in which the runtime can report a full heap. */
+    private static byte @Nullable [] reserve;
+
+    private Memory() {}
+
+    public static void takeReserve() {
+        if (reserve == null) {
+            reserve = new byte[RESERVE_BYTES];
+        }
+    }
+
+    /** Called before an exception leaves a thread or a main method. */
+    @Hook(at = ENTRY, of = "java/lang/Thread.dispatchUncaughtException", firstEdition = 4)
+    public static void beforeReporting(Throwable error) {
+        if (error instanceof OutOfMemoryError) {
+            reserve = null;
+        }
+    }
+
+    /** Weak and soft references are never cleared. */
+    @Hook(at = ENTRY, of = "java/lang/ref/Reference.<init>(Ljava/lang/Object;Ljava/lang/ref/ReferenceQueue;")
+    public static void keep(Object referent) {
+        if (!isCleanerOfBuffer) {
+            REFERENTS.add(referent);
+        }
+    }
+
+    @Hook(at = ENTRY, of = CLEANER, until = 25, firstEdition = 4)
+    public static void beforeCleaner() {
+        isCleanerOfBuffer = true;
+    }
+
+    @Hook(at = RESULT, of = CLEANER, until = 25, firstEdition = 4)
+    public static @Nullable Object afterCleaner(@Nullable Object cleaner) {
+        isCleanerOfBuffer = false;
+        if (cleaner instanceof Reference<?> reference) {
+            CLEANERS.add(reference);
+        }
+        return cleaner;
+    }
+
+    /** Called when there is no room for a direct buffer. Returns whether any has been freed. */
+    @Hook(
+            at = CALL,
+            of = "jdk/internal/access/JavaLangRefAccess.waitForReferenceProcessing",
+            in = "java/nio/Bits",
+            until = 25,
+            firstEdition = 4)
+    @SuppressWarnings("removal")
+    public static boolean freeBuffers(Object unused) {
+        Runtime.getRuntime().gc();
+        return AccessController.doPrivileged(
+                (PrivilegedAction<Boolean>) () -> CLEANERS.removeIf(Memory::cleanIfUnreachable));
+    }
+
+    private static boolean cleanIfUnreachable(Reference<?> cleaner) {
+        try {
+            if (cleaner.refersTo(null)) {
+                cleaner.getClass().getMethod("clean").invoke(cleaner);
+                return true;
+            }
+            return false;
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("a Cleaner cannot be called", e);
+        }
+    }
+
+    /** It would take time, and change nothing that the program can see. */
+    @Hook(at = CALL, of = "java/lang/Runtime.gc", firstEdition = 4)
+    public static void skipCollection(Runtime runtime) {}
+
+    @Hook(at = BODY, of = "sun/rmi/transport/GC.maxObjectInspectionAge")
+    public static long millisSinceCollection() {
+        return 0;
+    }
+
+    @Hook(at = BODY, of = "java/lang/Runtime.totalMemory")
+    public static long totalMemory() {
+        return Edition.isAtLeast(4) ? Math.min(HEAP_BYTES, Runtime.getRuntime().maxMemory()) : HEAP_BYTES;
+    }
+
+    @Hook(at = BODY, of = "java/lang/Runtime.freeMemory")
+    public static long freeMemory() {
+        return totalMemory() / 2;
+    }
+}

@@ -1,0 +1,30 @@
+package dsim.node.start;
+
+import static dsim.node.Hook.Place.ARGUMENT;
+import static dsim.node.Hook.Place.RESULT;
+
+import dsim.node.Hook;
+import dsim.node.disk.Disk;
+
+/** Hides the runtime from a security manager of the program. Release 24 has removed these. */
+public final class Permissions {
+
+    private Permissions() {}
+
+    /** The rewritten classes of the program call the runtime, whose packages are not exported to all. */
+    @Hook(at = ARGUMENT, of = "java/lang/SecurityManager.checkPackageAccess", until = 23, firstEdition = 4)
+    public static String asPublicPackage(String name) {
+        return name.startsWith("dsim.node") ? "java.lang" : name;
+    }
+
+    /** A manager that overrides its checks would see the real paths, whatever the privileges are. */
+    @Hook(
+            at = RESULT,
+            of = "java/lang/System.allowSecurityManager",
+            in = "java/lang/System",
+            until = 23,
+            firstEdition = 4)
+    public static boolean isManaged(boolean isAllowed) {
+        return isAllowed && !Disk.isInside();
+    }
+}

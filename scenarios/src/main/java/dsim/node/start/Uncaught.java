@@ -1,0 +1,67 @@
+package dsim.node.start;
+
+import static dsim.node.Hook.Place.ENTRY;
+
+import dsim.node.Hook;
+import dsim.node.Refusals;
+import dsim.node.Reports;
+import dsim.node.Scheduler;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Separates the exceptions of the program from those that a limit of the simulator causes, which end the run. */
+public final class Uncaught {
+
+    private static final int CAUSES_MAX = 12;
+
+    /** The packages of the JDK that programs do not see, such as {@code com.sun.jdi=jdk.jdi}. */
+    private static List<String> hiddenPackages = List.of();
+
+    private Uncaught() {}
+
+    static void start(List<String> hidden) {
+        hiddenPackages = hidden;
+        Thread.setDefaultUncaughtExceptionHandler(Uncaught::report);
+    }
+
+    /** Before release 20, {@code Thread.stop} ends a thread by an error that is not reported. */
+    private static void report(Thread thread, Throwable error) {
+        Throwable cause = error;
+        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++, cause = cause.getCause()) {
+            String limit = limitBehind(cause);
+            if (limit != null) {
+                throw Reports.unsupported(limit, cause.getStackTrace());
+            }
+        }
+        if (!error.getClass().getName().equals("java.lang.ThreadDeath")) {
+            Reports.exception(error);
+        }
+    }
+
+    private static @Nullable String limitBehind(Throwable error) {
+        if (error instanceof UnsatisfiedLinkError
+                && String.valueOf(error.getMessage()).startsWith(Refusals.NOT_LOADED)) {
+            return "the native library " + String.valueOf(error.getMessage()).substring(Refusals.NOT_LOADED.length());
+        }
+        return error instanceof ClassNotFoundException ? hiddenModule(String.valueOf(error.getMessage())) : null;
+    }
+
+    private static @Nullable String hiddenModule(String className) {
+        String prefix = className.substring(0, Math.max(0, className.lastIndexOf('.'))) + "=";
+        for (String entry : hiddenPackages) {
+            if (entry.startsWith(prefix)) {
+                return "the module " + entry.substring(prefix.length());
+            }
+        }
+        return null;
+    }
+
+    /** A library may catch the error, and fail in another way. */
+    @Hook(at = ENTRY, of = "java/lang/ClassNotFoundException.<init>(Ljava/lang/String;)", firstEdition = 4)
+    public static void onMissingClass(@Nullable String name) {
+        String module = name != null && Scheduler.hasBaton() ? hiddenModule(name) : null;
+        if (module != null) {
+            Reports.warn(module, name + " is not found, since the simulator lacks " + module);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Published libraries run without options for the simulator. The profile {@code proofs} copies their jars from Maven Central. */
+@Tag("proof")
+class JavaLibrariesIT {
+
+    private static final Path DRIVERS = Path.of("src/test/resources/dsim/scenarios/program/jvm/libraries");
+    private static final Path JARS = Path.of("target/libraries");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jeromq", "grpc", "jgroups-raft", "zookeeper", "pekko"})
+    void surviveACrashAndReplayInAnotherFolder(String library, @TempDir Path directory) throws IOException {
+        assumeTrue(Files.isDirectory(JARS), "needs -Pproofs");
+        JavaLab lab = new JavaLab(directory.resolve("lab"));
+        lab.copy(DRIVERS.resolve(library), "");
+        lab.copy(JARS.resolve(library), "lib");
+
+        lab.dsim("run s.yaml --out record").assertSays(0, "all checks passed");
+        JavaLab moved = new JavaLab(Files.move(lab.directory(), directory.resolve("lab 2")));
+
+        moved.dsim("replay record --run-programs").assertSays(0, "identical: ");
+    }
+}
