@@ -101,6 +101,14 @@ final class CommandCalls implements Workload.Execution {
         return new CommandCalls(engine, hunt(engine, "--seeds", "30.." + (29 + seeds)), 1);
     }
 
+    static CommandCalls javaHunt(Engine engine, int seeds) {
+        new CommandCalls(engine, ImmutableList.of("new", "java", "lab"), 1).advance();
+        return new CommandCalls(
+                engine,
+                ImmutableList.of("hunt", "lab/lab.yaml", "--seeds", "1.." + seeds, "--no-shrink", NO_VARIATIONS),
+                seeds);
+    }
+
     /** The arguments of a hunt with the same runs in every build. Release 0.2.0 has no variations, and no such option. */
     private static ImmutableList<String> hunt(Engine engine, String... options) {
         ImmutableList.Builder<String> arguments = ImmutableList.<String>builder()

@@ -43,6 +43,9 @@ public enum Workload {
     /** 'run' of a Python program with N threads, each of which polls the clock for 0.8 s. */
     PYTHON_SPIN("run", false, CommandCalls::pythonSpin, 20),
 
+    /** 'hunt' of the Java example with N seeds, without shrinking. */
+    JAVA_HUNT("run", false, CommandCalls::javaHunt, 10),
+
     /** N currencies, 50 quotes per datagram, a search after each; the baseline is JGraphT's Bellman-Ford. */
     ARBITRAGE("quote", false, ArbitrageStream::new, 5, 20, 150);
 
@@ -115,12 +118,12 @@ public enum Workload {
 
     /** Whether it consists of commands. Their baseline is another build of the program. */
     boolean isCommand() {
-        return this == RUN || this == SWEEP || needsPython();
+        return this == RUN || this == SWEEP || runsPrograms();
     }
 
     /** Such a workload is measured only if it is named. */
-    public boolean needsPython() {
-        return name().startsWith("PYTHON");
+    public boolean runsPrograms() {
+        return name().startsWith("PYTHON") || this == JAVA_HUNT;
     }
 
     Execution start(Engine engine, int size) {

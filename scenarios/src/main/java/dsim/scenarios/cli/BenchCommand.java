@@ -47,7 +47,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "WORKLOAD",
             arity = "0..*",
             description = "hold, phold, flood, timers, stream, run, sweep, arbitrage, memory or seeds (default: all"
-                    + " these); python-run, python-hunt, python-shrink, python-grade or python-spin.")
+                    + " these); python-run, python-hunt, python-shrink, python-grade, python-spin or java-hunt.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -112,7 +112,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private static ImmutableList<String> defaultWords() {
         List<String> words = new ArrayList<>(knownWords());
-        Arrays.stream(Workload.values()).filter(Workload::needsPython).forEach(each -> words.remove(each.word()));
+        Arrays.stream(Workload.values()).filter(Workload::runsPrograms).forEach(each -> words.remove(each.word()));
         return ImmutableList.copyOf(words);
     }
 

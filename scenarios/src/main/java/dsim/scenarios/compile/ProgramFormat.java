@@ -114,7 +114,7 @@ public final class ProgramFormat {
             "hash",
             ValueTypes.oneOf(ProgramSettings.Hash.class),
             "shared",
-            "own: hash() of a string differs between processes");
+            "own: hash() of a string, or the order of Set.of, differs between processes");
     private static final Parameter<Optional<LinePattern>> MESSAGE_TYPE = Parameter.of(
             "message-type",
             ValueTypes.maybe(WatchFormat.PATTERN.where(ProgramFormat::withGroup)),

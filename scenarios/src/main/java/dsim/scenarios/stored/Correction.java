@@ -9,6 +9,7 @@ import dsim.codec.Transport;
 import dsim.network.TcpModel;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Language;
 import java.util.Map;
 
 /**
@@ -24,6 +25,9 @@ public record Correction(String owner, Revision revision) {
 
     private static final Revision TCP_TIMEOUT =
             new Revision(7, "connections of actors give up as late as on Linux", ImmutableSet.of());
+
+    private static final Revision JAVA_HASHES =
+            new Revision(8, "objects of Java programs may have other identity hashes", ImmutableSet.of());
 
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
@@ -44,7 +48,8 @@ public record Correction(String owner, Revision revision) {
                     6,
                     "a check that judged nothing, or left out a running node, is vacuous",
                     ImmutableSet.of(Results.CHECKS)),
-            TCP_TIMEOUT);
+            TCP_TIMEOUT,
+            JAVA_HASHES);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -62,6 +67,7 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> each.revision.number() > stored.getOrDefault(each.owner, Revision.FIRST))
                 .filter(each -> !each.revision.equals(TCP) || usesReno(scenario))
                 .filter(each -> !each.revision.equals(TCP_TIMEOUT) || hadOtherTimeout(scenario))
+                .filter(each -> !each.revision.equals(JAVA_HASHES) || hasJava(scenario))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -71,6 +77,10 @@ public record Correction(String owner, Revision revision) {
 
     private static boolean hadOtherTimeout(Scenario scenario) {
         return scenario.network().tcpTimeout().isEmpty() && !scenario.hasPrograms() && hasStreams(scenario);
+    }
+
+    private static boolean hasJava(Scenario scenario) {
+        return scenario.groups().stream().anyMatch(group -> group.runs().equals(Language.JAVA.key()));
     }
 
     private static boolean hasStreams(Scenario scenario) {
