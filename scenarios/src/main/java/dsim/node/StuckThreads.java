@@ -121,7 +121,7 @@ public final class StuckThreads {
         List<String> words = new ArrayList<>();
         for (Task worker : Scheduler.TASKS) {
             if (worker.pool == pool) {
-                if (Clock.stepTime - worker.busySince < STARVED_NANOS) {
+                if (Clock.stepTime - worker.busySince < STARVED_NANOS || worker.isReady()) {
                     return;
                 }
                 words.add(Reports.portable(place(worker)));

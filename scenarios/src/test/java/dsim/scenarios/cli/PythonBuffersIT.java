@@ -90,7 +90,8 @@ class PythonBuffersIT {
             """);
         lab.write("b.py", CONNECT + "c.sendall(bytes(65536)); c.recv(2); c.sendall(bytes(100_000)); time.sleep(9)");
 
-        lab.run(PAIR + "network: {latency: 10ms, bandwidth: 1Mbit/s}")
+        lab.run(
+                        "nodes: {a: {python: a.py, reads: whole}, b: {python: b.py}}\nnetwork: {latency: 10ms, bandwidth: 1Mbit/s}")
                 .assertSays(0, "a: first 65536", "a: then True 90000", "3 sent (165,538 bytes), 3 delivered");
     }
 

@@ -64,6 +64,7 @@ class StuckThreadsIT {
                             ExecutorService busy = Executors.newSingleThreadExecutor();
                             for (int i = 0; i < 1000; i++) busy.submit(() -> { nap(); return 0; });
                         }
+                        case "exits" -> { ExecutorService pool = Executors.newFixedThreadPool(1); pool.submit(() -> {}); Thread.sleep(3000); pool.submit(() -> {}); System.exit(0); }
                         default -> {
                             ExecutorService pool = Executors.newSingleThreadExecutor();
                             pool.submit(() -> pool.submit(() -> {}).get());
@@ -142,13 +143,13 @@ class StuckThreadsIT {
 
     @Test
     void passesJavaThreadsThatCanGoOnAndWarnsOfStarvedPoolsOnly() throws IOException {
-        Shell.Said said = run("java: Main.java", "", "recovers", "timed", "idle", "pools");
+        Shell.Said said = run("java: Main.java", "", "recovers", "timed", "idle", "exits", "pools");
 
         said.assertSays(
                 0,
-                "pools: 1 task never got a worker of a pool: its only worker is still at Main.java:54",
+                "pools: 1 task never got a worker of a pool: its only worker is still at Main.java:55",
                 "pools: 2 tasks never got a worker of the common pool");
-        assertThat(said.out()).doesNotContain("idle:", "waits for a lock");
+        assertThat(said.out()).doesNotContain("idle:", "exits:", "waits for a lock");
     }
 
     @Test

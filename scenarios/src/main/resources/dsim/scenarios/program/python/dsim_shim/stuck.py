@@ -70,17 +70,18 @@ def _report(cycle: list[Task]) -> None:
 
 
 def _report_pools() -> None:
-    pools: dict[Any, list[str]] = {}
+    pools: dict[Any, list[Task]] = {}
     frames = sys._current_frames()
     for task in scheduler.tasks:
         for frame, _ in traceback.walk_stack(frames[task.real_ident]):
             if variable := _WORKERS.get((frame.f_globals.get("__name__", ""), frame.f_code.co_name)):
-                pools.setdefault(frame.f_locals[variable], []).append(_place(task))
-    for queue, places in pools.items():
+                pools.setdefault(frame.f_locals[variable], []).append(task)
+    for queue, workers in pools.items():
         items = [item for item in getattr(queue, "_queue", ()) if item is not None]
         queued = sum(not hasattr(item, "future") or item.future._state == "PENDING" for item in items)
-        if queued and scheduler.step_time - getattr(queue, "_dsim_taken_at", 0) >= STARVED_NANOS:
-            channel.send("starved", "own", queued, *map(reports.portable, places))
+        is_stuck = scheduler.step_time - getattr(queue, "_dsim_taken_at", 0) >= STARVED_NANOS
+        if queued and is_stuck and not any(worker.is_ready() for worker in workers):
+            channel.send("starved", "own", queued, *(reports.portable(_place(worker)) for worker in workers))
 
 
 def on_idle() -> None:
