@@ -449,6 +449,7 @@
                 <exclude>dsim/node/**</exclude>
                 <exclude>dsim/scenarios/program/jvm/Cache*</exclude>
                 <exclude>dsim/scenarios/program/jvm/JvmProcess*</exclude>
+                <exclude>dsim/scenarios/program/jvm/DebugAgent*</exclude>
                 <!-- Gives the programs of a test its class path. -->
                 <exclude>dsim/scenarios/program/HostClassPath*</exclude>
                 <!-- Ask which JDK and operating system there are. -->

@@ -26,7 +26,9 @@ public final class Monitors {
 
     /** Called in the place of {@code monitorenter}. */
     public static void enter(Object monitor) {
-        if (!isFree(requireNonNull(monitor, "Cannot enter synchronized block"), Scheduler.current)) {
+        if (AgentThreads.isCalling()) {
+            return;
+        } else if (!isFree(requireNonNull(monitor, "Cannot enter synchronized block"), Scheduler.current)) {
             awaitFree(monitor, Scheduler.current);
         }
         Scheduler.current.monitors.add(monitor);
@@ -34,6 +36,9 @@ public final class Monitors {
 
     /** Called in the place of {@code monitorexit}. Compilers nest monitors properly. */
     public static void exit() {
+        if (AgentThreads.isCalling()) {
+            return;
+        }
         Task task = Scheduler.current;
         Object monitor = task.monitors.remove(task.monitors.size() - 1);
         if (blocked > 0 && isWanted(monitor) && !task.holds(monitor) && Entropy.choice(EXITS_PER_SWITCH) == 0) {

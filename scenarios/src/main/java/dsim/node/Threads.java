@@ -30,8 +30,10 @@ public final class Threads {
     /** {@code join} waits on the monitor of the thread. */
     @Hook(at = RETURN, of = "java/lang/Thread.exit", withThis = true)
     public static void afterExit(Thread thread) {
-        Monitors.wake(thread, Integer.MAX_VALUE);
-        Scheduler.finish();
+        if (!AgentThreads.isCalling()) {
+            Monitors.wake(thread, Integer.MAX_VALUE);
+            Scheduler.finish();
+        }
     }
 
     @Hook(at = CALL, of = "java/lang/Thread.yield()V")

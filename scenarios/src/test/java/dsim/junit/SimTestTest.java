@@ -28,6 +28,9 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /** {@link SimTest}, by tests that pass and fail on purpose. */
 class SimTestTest {
 
+    /** A seed with which the threads of {@link Race} switch within the update. */
+    private static final long RACE = 16;
+
     private static final List<Object> SEEN = new ArrayList<>();
 
     /** The tests that are run by tests. */
@@ -61,6 +64,12 @@ class SimTestTest {
 
         @SimTest(scenario = "bully-bug-old-leader.yaml", pinned = 18)
         void hasABug() {}
+
+        @SimTest(scenario = "race.yaml", pinned = RACE)
+        void runsAProgram() {}
+
+        @SimTest(scenario = "race.yaml", pinned = RACE, vary = true)
+        void variesAProgram() {}
 
         @ThreeSeeds
         void assumesOddSeeds(Seed seed) {
@@ -188,6 +197,25 @@ class SimTestTest {
         String out = String.join("\n", hunt.inputReader().lines().toList());
         assertEquals(1, hunt.waitFor(), out);
         assertTrue(Files.exists(directory.resolve("hunt-bully-bug-old-leader-18.yaml")), out);
+    }
+
+    @Test
+    @Tag("proof")
+    @DisabledOnOs(OS.WINDOWS)
+    void runsAProgramOfItsClassPathAndVariesIt(@TempDir Path directory) throws Exception {
+        assertEquals("", failure("runsAProgram"));
+        String failure = failure("variesAProgram");
+        assertTrue(failure.contains("LOST") && failure.contains("--debug a"), failure);
+
+        String command = failure.replaceFirst("(?s).*\nshrink: ([^\n]*).*", "$1");
+        Process hunt = new ProcessBuilder("sh", "-c", command + " --no-shrink")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        String out = String.join("\n", hunt.inputReader().lines().toList());
+        assertEquals(1, hunt.waitFor(), out);
+        assertTrue(out.contains("LOST"), out);
     }
 
     @Test

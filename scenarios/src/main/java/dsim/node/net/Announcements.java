@@ -86,9 +86,14 @@ public final class Announcements {
 
     @Hook(at = ENTRY, of = CALLS + "getResultStream")
     public static void beforeResult(boolean isSuccess) {
-        Outbox.beginMessage(
-                isSuccess
-                        ? new Description("Return", "result of a remote call")
-                        : new Description("Throw", "exception of a remote call"));
+        Outbox.beginMessage(isSuccess ? new Description(Description.RETURN, "result of a remote call") : new Description("Throw", "exception of a remote call"));
+    }
+
+    /** Arguments are written by the same method. */
+    @Hook(at = ENTRY, of = REMOTE + "marshalValue", firstEdition = 4)
+    public static void beforeValue(Class<?> type, @Nullable Object value) {
+        if (Outbox.isAnnounced(Description.RETURN)) {
+            Outbox.beginMessage(Description.ofResult(value));
+        }
     }
 }

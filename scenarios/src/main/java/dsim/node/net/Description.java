@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** What a message is, for dsim's reports. It is found without running any code of the program. */
 final class Description {
 
+    /** The type of the answer to a remote call. */
+    static final String RETURN = "Return";
+
     /** The bytes by which dsim recognizes the message. */
     private static final int PREFIX_BYTES = 4096;
 
@@ -51,6 +54,15 @@ final class Description {
     static Description ofCall(String method, Object @Nullable [] arguments) {
         return new Description(
                 method, method + (arguments == null ? "()" : showAll(Arrays.asList(arguments), "(", ")", 1)));
+    }
+
+    /** The answer to a remote call. */
+    static Description ofResult(@Nullable Object value) {
+        return new Description(RETURN, "returns " + show(value, 0));
+    }
+
+    boolean hasType(String other) {
+        return type.equals(other);
     }
 
     /** Tells dsim that a message with these bytes is this one. */

@@ -42,6 +42,11 @@ final class Outbox {
         announcedInTurn = Scheduler.turn();
     }
 
+    /** Whether this thread is about to write a message of a type. */
+    static boolean isAnnounced(String type) {
+        return announced != null && announcedInTurn == Scheduler.turn() && announced.hasType(type);
+    }
+
     static void endMessage() {
         announced = null;
     }

@@ -3,6 +3,7 @@ package dsim.node.start;
 import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.ENTRY;
 
+import dsim.node.AgentThreads;
 import dsim.node.Channel;
 import dsim.node.Clock;
 import dsim.node.Edition;
@@ -21,6 +22,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.ENTRY;
+
 
 /** The main class of a node's JVM: its start, the steps between which it is idle, and its exit. */
 public final class Node {
@@ -45,6 +49,7 @@ public final class Node {
 
     private static void prepare(Setup setup) {
         Edition.start(setup.number("edition"));
+        AgentThreads.start(setup.isTrue("debugged"));
         Reports.start(setup.list("classes"), setup.text("cwd"), setup.text("cache"));
         Names.start(setup.text("host"), setup.text("ip"));
         Disk.mount(setup.text("disk"), setup.text("cwd"), setup.isTrue("shared"), setup.text("cache"));

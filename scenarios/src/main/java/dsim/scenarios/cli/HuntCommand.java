@@ -24,6 +24,7 @@ import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
+import dsim.scenarios.program.process.SwitchScopes;
 import dsim.scenarios.study.RunExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,7 +140,8 @@ final class HuntCommand implements Callable<Integer> {
                         result,
                         Stream.of(difference, miss, shortLatency(draft, result))
                                 .flatMap(Optional::stream)
-                                .collect(ImmutableList.toImmutableList()))
+                                .collect(ImmutableList.toImmutableList()),
+                        result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of())
                 .document(written.sections(), interruption.isWanted())
                 .withNext(written.next());
     }

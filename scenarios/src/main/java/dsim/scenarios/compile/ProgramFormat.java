@@ -91,10 +91,14 @@ public final class ProgramFormat {
             "4",
             "how programs run and are read; 1, 2, 3: as in release 0.2.0, 0.3.0, 0.4.0");
 
-    private static final Parameter<ImmutableList<String>> LINES = Parameter.of(
+    private static final Parameter<Optional<ImmutableList<String>>> LINES = Parameter.of(
             "at",
-            ValueTypes.list(ValueTypes.TEXT.where(ProgramFormat::place)),
+            ValueTypes.maybe(ValueTypes.list(ValueTypes.TEXT.where(ProgramFormat::place))),
             "the only lines at which threads may be stopped");
+    private static final Parameter<Optional<ImmutableList<String>>> LIBRARIES = Parameter.of(
+            "in",
+            ValueTypes.maybe(ValueTypes.list(ValueTypes.TEXT)),
+            "packages or jars in which threads are stopped too");
     private static final Parameter<ProgramSettings.Switches> SWITCHES = Parameter.of(
             "switches",
             new UnionType<>(
@@ -104,12 +108,11 @@ public final class ProgramFormat {
                             "anywhere",
                             ProgramSettings.Switches.ANYWHERE)),
                     RecordType.of(
-                            "a mapping such as {at: [peer.py:12]}",
-                            Parameters.of(LINES),
-                            values -> new ProgramSettings.Switches(
-                                    !values.get(LINES).isEmpty(), values.get(LINES)))),
+                            "a mapping such as {at: [peer.py:12]} or {in: [org.jgroups]}",
+                            Parameters.of(LINES, LIBRARIES),
+                            ProgramFormat::switches)),
             "at-waits",
-            "where threads switch: at-waits, anywhere, or {at: [FILE:LINE]}");
+            "where threads switch: at-waits, anywhere, {at: [FILE:LINE]}, or {in: [PACKAGE or JAR]}");
     private static final Parameter<ProgramSettings.Hash> HASH = Parameter.of(
             "hash",
             ValueTypes.oneOf(ProgramSettings.Hash.class),
@@ -152,6 +155,12 @@ public final class ProgramFormat {
     /** The keys of all languages. */
     static Parameters allKeys() {
         return new Parameters(ImmutableList.copyOf(COMMANDS.values())).and(KEYS.all());
+    }
+
+    private static ProgramSettings.Switches switches(Values values) {
+        ImmutableList<String> lines = values.get(LINES).orElse(ImmutableList.of());
+        ImmutableList<String> libraries = values.get(LIBRARIES).orElse(ImmutableList.of());
+        return new ProgramSettings.Switches(!lines.isEmpty() || !libraries.isEmpty(), lines, libraries);
     }
 
     private static String place(String text) {

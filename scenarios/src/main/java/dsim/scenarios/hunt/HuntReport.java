@@ -28,9 +28,16 @@ public final class HuntReport {
 
     private final Hunt.Result result;
     private final ImmutableList<String> doubts;
+    private final ImmutableList<String> switches;
 
-    /** The doubts are warnings about the hunt as a whole. */
-    public HuntReport(Hunt.Result result, ImmutableList<String> doubts) {
+    /**
+     * Creates a report.
+     *
+     * @param doubts warnings about the hunt as a whole
+     * @param switches sentences that say in which code threads switch
+     */
+    public HuntReport(Hunt.Result result, ImmutableList<String> doubts, ImmutableList<String> switches) {
+        this.switches = switches;
         this.doubts = doubts;
         this.result = result;
     }
@@ -62,6 +69,9 @@ public final class HuntReport {
         }
         if (!result.failures().isEmpty()) {
             all.add(failures());
+        }
+        if (!switches.isEmpty()) {
+            all.add(new Paragraphs("switches", "Thread switches", switches));
         }
         List<String> warnings = new ArrayList<>(doubts);
         if (result.hunt().scenario().claims().isEmpty()) {

@@ -63,11 +63,12 @@ public record ProgramSettings(
      * Where threads switch, besides where they wait.
      *
      * @param lines the only places, such as {@code peer.py:12}; empty: any
+     * @param libraries the packages and jars in which they switch as in the program's own code
      */
-    public record Switches(boolean arePreemptive, ImmutableList<String> lines) {
+    public record Switches(boolean arePreemptive, ImmutableList<String> lines, ImmutableList<String> libraries) {
 
-        public static final Switches AT_WAITS = new Switches(false, ImmutableList.of());
-        public static final Switches ANYWHERE = new Switches(true, ImmutableList.of());
+        public static final Switches AT_WAITS = new Switches(false, ImmutableList.of(), ImmutableList.of());
+        public static final Switches ANYWHERE = new Switches(true, ImmutableList.of(), ImmutableList.of());
     }
 
     /** Which processes of a run have the same {@code hash()} of strings. */

@@ -1,12 +1,25 @@
 package dsim.scenarios.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.jdi.Bootstrap;
+import com.sun.jdi.StackFrame;
+import com.sun.jdi.VirtualMachine;
+import com.sun.jdi.connect.AttachingConnector;
+import com.sun.jdi.connect.Connector;
+import com.sun.jdi.event.BreakpointEvent;
+import com.sun.jdi.event.ClassPrepareEvent;
+import com.sun.jdi.event.Event;
+import com.sun.jdi.event.EventSet;
+import com.sun.jdi.request.ClassPrepareRequest;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +97,69 @@ class DebuggerIT {
         debugged.assertSays(1, "2002)", "(Pdb) 4222", "(Pdb) 6333");
         assertEquals(digest(plain.out()), digest(debugged.out()));
         replayed.assertSays(0, "(Pdb)", "identical");
+    }
+
+    /** Attaches to the next start of the node, and returns a local variable at a breakpoint. Then it leaves the run to itself. */
+    private static String roundAtBreakpoint(BufferedReader err) throws Exception {
+        String line = err.readLine();
+        while (!line.contains("127.0.0.1:")) {
+            line = err.readLine();
+        }
+        AttachingConnector socket = Bootstrap.virtualMachineManager().attachingConnectors().stream()
+                .filter(each -> each.name().endsWith("SocketAttach"))
+                .findFirst()
+                .orElseThrow();
+        Map<String, Connector.Argument> arguments = socket.defaultArguments();
+        requireNonNull(arguments.get("hostname")).setValue("127.0.0.1");
+        requireNonNull(arguments.get("port")).setValue(line.substring(line.lastIndexOf(':') + 1));
+        VirtualMachine jvm = socket.attach(arguments);
+        ClassPrepareRequest loading = jvm.eventRequestManager().createClassPrepareRequest();
+        loading.addClassFilter("Main");
+        loading.enable();
+        while (true) {
+            EventSet events = jvm.eventQueue().remove();
+            for (Event event : events) {
+                if (event instanceof ClassPrepareEvent loaded) {
+                    jvm.eventRequestManager()
+                            .createBreakpointRequest(
+                                    loaded.referenceType().locationsOfLine(3).get(0))
+                            .enable();
+                } else if (event instanceof BreakpointEvent hit) {
+                    StackFrame frame = hit.thread().frame(0);
+                    String values = frame.getValue(frame.visibleVariableByName("round")) + " of "
+                            + frame.getValue(frame.visibleVariableByName("box")).type().name();
+                    jvm.dispose();
+                    return values;
+                }
+            }
+            events.resume();
+        }
+    }
+
+    @Test
+    void stopsJavaAtEachStartAndKeepsTheDigest() throws Exception {
+        JavaLab lab = new JavaLab(directory);
+        lab.program("Main", """
+                for (int round = 41; round < 400; round++) {
+                    Object box = new Object();
+                    Thread.sleep(10);
+                    Thread other = new Thread(() -> System.out.println(box + " " + Thread.currentThread().getId()
+                            + " " + Thread.currentThread().hashCode() + " " + Thread.getAllStackTraces().size()));
+                    other.start();
+                    other.join();
+                }""");
+        lab.write("s.yaml", "stop: {at: 5s}\nnodes: {p: {java: Main.java}}\nfaults: [{at: 2s, for: 1s, crash: p}]");
+        String plain = lab.dsim("run s.yaml").out();
+
+        Process debugged = Program.process(directory, "run", "s.yaml", "--debug", "p:0");
+        try (BufferedReader err = debugged.errorReader(UTF_8)) {
+            assertEquals("41 of java.lang.Object", roundAtBreakpoint(err));
+            assertEquals("41 of java.lang.Object", roundAtBreakpoint(err));
+
+            assertEquals(digest(plain), digest(new String(debugged.getInputStream().readAllBytes(), UTF_8)));
+        } finally {
+            debugged.destroy();
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,38 @@ class HuntOfProgramsIT {
                 hunt.destroyForcibly();
             }
         }
+    }
+
+    @Test
+    void findsARaceInAJarThatIsNamedAndOtherwiseNamesTheJar() throws IOException {
+        JavaLab lab = new JavaLab(directory);
+        lab.write(
+                "library/Ledger.java",
+                "package com.shop; public class Ledger { public int entries; public void add() { entries++; } }");
+        String classes = directory.resolve("library").toString();
+        tool("javac", "-d", classes, classes + "/Ledger.java");
+        tool("jar", "cf", directory.resolve("ledger.jar").toString(), "-C", classes, "com");
+        lab.program("Main", """
+                com.shop.Ledger ledger = new com.shop.Ledger();
+                Runnable work = () -> { for (int i = 0; i < 20; i++) ledger.add(); };
+                Thread a = new Thread(work), b = new Thread(work);
+                a.start(); b.start(); a.join(); b.join();
+                System.out.println(ledger.entries == 40 ? "whole" : "LOST");""");
+        lab.write("s.yaml", """
+                stop: {at: 30s}
+                nodes: {a: {java: -cp ledger.jar Main.java}}
+                expect: [{always: {never-prints: LOST}}]
+                """);
+
+        lab.dsim("hunt s.yaml --seeds 1").assertSays(0, "not in the JDK, ledger.jar");
+        lab.dsim("run s.yaml --set nodes.a.switches.in=[com.sho]")
+                .assertSays(2, "com.sho, but");
+        lab.dsim("hunt s.yaml --set nodes.a.switches.in=[com.shop]")
+                .assertSays(1, "at: [\"Ledger.java:1\"", "in: [com.shop]", "classes, ledger.jar; not in the JDK.");
+    }
+
+    private static void tool(String name, String... arguments) {
+        assertEquals(0, ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments));
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dsim.scenarios.program.HostClassPath;
 import dsim.scenarios.program.JavaCommand;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.ProgramSettings.Edition;
@@ -64,7 +65,7 @@ final class ClassPath {
             addJar(folder.resolve(command.main()));
         }
         addNames(command.main());
-        for (String entry : command.classPath()) {
+        for (String entry : HostClassPath.orThatOf(command, folder)) {
             addEntry(folder, entry);
         }
         int known = -1;

@@ -123,6 +123,9 @@ final class Compilation {
                 "10000",
                 "--limit-modules",
                 String.join(",", Jdk.modules(program.edition())));
+        if (program.edition().isAtLeast(Edition.FOURTH)) { // the names of variables show in NullPointerExceptions too
+            options.add("-g");
+        }
         options.addAll(program.command().program().options());
         Collections.addAll(options, "-source", String.valueOf(Runtime.version().feature()));
         return options;

@@ -8,6 +8,7 @@ import dsim.node.start.Node;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.scenarios.program.Debugger;
 import dsim.scenarios.program.JavaCommand;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.ProgramSettings.Edition;
@@ -68,7 +69,7 @@ final class JavaSession implements Launcher.Session {
             JavaCommand command = JavaCommand.parse(node.commandLine());
             Path folder = JavaLauncher.folder(node);
             List<Object> key =
-                    ImmutableList.of(folder, command.program(), node.config().edition());
+                    ImmutableList.of(folder, command.program(), node.config().edition(), node.config().switches().libraries());
             if (!built.containsKey(key)) {
                 built.put(key, build(node, command, folder));
             }
@@ -86,7 +87,7 @@ final class JavaSession implements Launcher.Session {
         Jdk jdk = requireNonNull(jdks.get(edition));
         try {
             BuiltProgram program =
-                    new ProgramBuilder(cache, jdk, new ClassPath(command, folder, edition), folder).build();
+                    SwitchedLibraries.add(new ProgramBuilder(cache, jdk, new ClassPath(command, folder, edition), folder).build(), node.config().switches().libraries());
             Set<Path> jars = program.given().jars();
             Path own = cache.get("classes-" + program.key(), empty -> {});
             Path libraries = cache.get("libraries-" + CacheKeys.of(jdk.fingerprint(), jars), empty -> {});
@@ -114,7 +115,8 @@ final class JavaSession implements Launcher.Session {
         ImmutableList<RewrittenClasses> classes = requireNonNull(rewritten.get(program.key()));
         Jdk jdk = requireNonNull(jdks.get(program.given().edition()));
         Mounts mounts = new Mounts(JavaLauncher.folder(start.node()));
-        List<String> words = jdk.command(command.options(), directory);
+        List<String> words = jdk.command(command.options(), directory, start.debugger().isPresent());
+        start.debugger().map(DebugAgent::option).ifPresent(words::add);
         List<String> classPath = classPath(program, mounts);
         boolean isSetByNode = program.given().edition().isAtLeast(Edition.FOURTH);
         Collections.addAll(
@@ -126,9 +128,11 @@ final class JavaSession implements Launcher.Session {
         Path cwd = Path.of(String.valueOf(start.setup().get("cwd")));
         JvmProcess process = new JvmProcess(
                 name, program, classes, words, command.environment(), cwd, directory.resolve(name + ".log"));
+        start.debugger().ifPresent(debugger -> DebugAgent.announce(process, debugger));
         try {
             greet(
                     process,
+                    start.debugger().isPresent() ? Debugger.STEP_LIMIT : BOOT_LIMIT,
                     ImmutableMap.<String, Object>builder()
                             .putAll(start.setup())
                             .put("main", program.main())
@@ -179,8 +183,8 @@ final class JavaSession implements Launcher.Session {
     }
 
     /** Waits until the JVM has booted, and sends what {@code dsim.node.start.Setup} reads. */
-    private static void greet(NodeProcess process, Map<String, Object> setup) throws IOException {
-        NodeConnection connection = new NodeConnection(process, BOOT_LIMIT);
+    private static void greet(NodeProcess process, Duration limit, Map<String, Object> setup) throws IOException {
+        NodeConnection connection = new NodeConnection(process, limit);
         connection.receive();
         setup.forEach((key, value) -> {
             Stream<?> values = value instanceof List<?> list ? list.stream() : Stream.of(value);
@@ -189,6 +193,11 @@ final class JavaSession implements Launcher.Session {
         });
         connection.send("");
         connection.flush();
+    }
+
+    @Override
+    public String switchScope(ProgramNode node) throws IOException {
+        return SwitchedLibraries.scope(requireNonNull(programs.get(node.name())));
     }
 
     @Override

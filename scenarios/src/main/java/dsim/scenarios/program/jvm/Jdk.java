@@ -207,11 +207,11 @@ final class Jdk {
      *
      * @param scratch a directory for a link to the cache, since a list of paths cannot have one with a colon
      */
-    List<String> command(List<String> programOptions, Path scratch) throws IOException {
-        List<String> words =
-                Lists.newArrayList(image.orElse(HOME).resolve("bin/java").toString());
+    List<String> command(List<String> programOptions, Path scratch, boolean needsAgent) throws IOException {
+        Optional<Path> home = image.filter(any -> !needsAgent); // an image has no agent for debuggers
+        List<String> words = Lists.newArrayList(home.orElse(HOME).resolve("bin/java").toString());
         words.addAll(options(programOptions));
-        if (image.isPresent()) {
+        if (home.isPresent()) {
             words.add("-XX:ArchiveRelocationMode=0");
             return words;
         }

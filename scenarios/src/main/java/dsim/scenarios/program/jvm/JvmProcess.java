@@ -157,6 +157,10 @@ final class JvmProcess implements NodeProcess {
         kill(true);
     }
 
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
     String log() {
         try {
             return Files.readString(log, ISO_8859_1);

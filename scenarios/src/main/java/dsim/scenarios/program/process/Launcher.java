@@ -38,6 +38,9 @@ public interface Launcher {
         /** Starts a process, and gives it the setup. */
         NodeProcess start(Start start) throws IOException;
 
+        /** Where threads of a node can be stopped, such as {@code the program's classes, not in raft.jar}. */
+        String switchScope(ProgramNode node) throws IOException;
+
         /** Removes the directory. */
         @Override
         void close();

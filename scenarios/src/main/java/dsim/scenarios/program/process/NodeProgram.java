@@ -63,6 +63,7 @@ final class NodeProgram implements Program {
                 .put("started", String.valueOf(machine.startedAt().toNanos()))
                 .put("preemptive", node.config().switches().arePreemptive())
                 .put("switches", node.config().switches().lines())
+                .put("libraries", node.config().switches().libraries())
                 .put("edition", node.config().edition().number())
                 .put("debugged", debugger.isPresent())
                 .put("host", machine.host().name())

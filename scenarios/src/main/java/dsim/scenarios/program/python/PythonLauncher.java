@@ -1,5 +1,6 @@
 package dsim.scenarios.program.python;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.fault.FaultReport;
@@ -57,6 +58,14 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
             @Override
             public NodeProcess start(Start start) throws IOException {
                 return fork(start, seed, stacks);
+            }
+
+            @Override
+            public String switchScope(ProgramNode node) {
+                ImmutableList<String> named = node.config().switches().libraries();
+                return named.isEmpty()
+                        ? "the program's files, not in libraries"
+                        : "the program's files and " + String.join(", ", named) + ", not in other libraries";
             }
 
             @Override

@@ -88,7 +88,7 @@ def install(directory: str) -> None:
 
     def get_code(loader: SourceFileLoader, name: str) -> types.CodeType | None:
         if not reports.is_program(loader.path):
-            return load_library(loader, name)
+            return _load(loader.path) if preemption.covers(name) else load_library(loader, name)
         reports.input_file(os.path.abspath(loader.path))
         return _load(loader.path)
 

@@ -102,6 +102,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     preemption.start(
         int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=since_edition_3
     )
+    preemption.include(setup["libraries"])
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()

@@ -15,6 +15,7 @@ import os
 import sys
 import zlib
 from _random import Random
+from importlib.machinery import PathFinder
 from types import FrameType
 from typing import Any
 
@@ -42,6 +43,7 @@ _seed = 0
 _share = 0.0
 _stays_away = False
 _lines: frozenset[str] = frozenset()
+_libraries: tuple[str, ...] = ()
 _budget = float(LONGEST_STALL)
 _refilled_at = 0
 
@@ -98,6 +100,21 @@ def mark(tree: ast.Module, path: str) -> None:
         _Marker(path).visit(tree)
 
 
+def include(packages: list[str]) -> None:
+    """Names the libraries that get places too."""
+    global _libraries
+    _libraries = tuple(package + "." for package in packages)
+    for package in packages:
+        top = package.partition(".")[0]
+        if top in sys.modules or not PathFinder.find_spec(top):
+            reports.unsupported(f"switching threads in '{package}', which is no installed package,")
+
+
+def covers(module: str) -> bool:
+    """Whether a module of a library gets places."""
+    return (module + ".").startswith(_libraries)
+
+
 def _visit(key: int, value: object = None) -> object:
     if len(scheduler.tasks) > 1 or (_stays_away and scheduler.current.multiplexes):
         if key not in _places:
@@ -113,7 +130,9 @@ def _arm(key: int) -> _Place | None:
     draws = Random(_seed << 32 | key)
     if draws.random() >= _share:
         return None
-    line = reports.place(sys._getframe())
+    frame = sys._getframe(2)
+    path = frame.f_code.co_filename
+    line = reports.place(frame) if reports.is_program(path) else f"{os.path.basename(path)}:{frame.f_lineno}"
     return _Place(draws, line) if not _lines or line in _lines else None
 
 

@@ -1,0 +1,3 @@
+stop: {at: 30s}
+nodes: {a: {java: dsim.junit.Race}}
+expect: [{always: {never-prints: LOST}}]
