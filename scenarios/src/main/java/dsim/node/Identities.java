@@ -79,7 +79,8 @@ public final class Identities {
             withThis = true,
             firstEdition = 4)
     public static void afterCreating(Object object) {
-        if ((seed != 0 && !AgentThreads.isCalling()) || object instanceof ClassLoader) { // the first thread is older than the constants of Unsafe
+        if ((seed != 0 && !AgentThreads.isCalling())
+                || object instanceof ClassLoader) { // the first thread is older than the constants of Unsafe
             identityOf(object);
         }
     }

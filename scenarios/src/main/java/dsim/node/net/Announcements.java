@@ -86,7 +86,10 @@ public final class Announcements {
 
     @Hook(at = ENTRY, of = CALLS + "getResultStream")
     public static void beforeResult(boolean isSuccess) {
-        Outbox.beginMessage(isSuccess ? new Description(Description.RETURN, "result of a remote call") : new Description("Throw", "exception of a remote call"));
+        Outbox.beginMessage(
+                isSuccess
+                        ? new Description(Description.RETURN, "result of a remote call")
+                        : new Description("Throw", "exception of a remote call"));
     }
 
     /** Arguments are written by the same method. */

@@ -22,9 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import static dsim.node.Hook.Place.BODY;
-import static dsim.node.Hook.Place.ENTRY;
-
 
 /** The main class of a node's JVM: its start, the steps between which it is idle, and its exit. */
 public final class Node {

@@ -127,7 +127,9 @@ class DebuggerIT {
                 } else if (event instanceof BreakpointEvent hit) {
                     StackFrame frame = hit.thread().frame(0);
                     String values = frame.getValue(frame.visibleVariableByName("round")) + " of "
-                            + frame.getValue(frame.visibleVariableByName("box")).type().name();
+                            + frame.getValue(frame.visibleVariableByName("box"))
+                                    .type()
+                                    .name();
                     jvm.dispose();
                     return values;
                 }
@@ -156,7 +158,8 @@ class DebuggerIT {
             assertEquals("41 of java.lang.Object", roundAtBreakpoint(err));
             assertEquals("41 of java.lang.Object", roundAtBreakpoint(err));
 
-            assertEquals(digest(plain), digest(new String(debugged.getInputStream().readAllBytes(), UTF_8)));
+            assertEquals(
+                    digest(plain), digest(new String(debugged.getInputStream().readAllBytes(), UTF_8)));
         } finally {
             debugged.destroy();
         }

@@ -84,8 +84,7 @@ class HuntOfProgramsIT {
                 """);
 
         lab.dsim("hunt s.yaml --seeds 1").assertSays(0, "not in the JDK, ledger.jar");
-        lab.dsim("run s.yaml --set nodes.a.switches.in=[com.sho]")
-                .assertSays(2, "com.sho, but");
+        lab.dsim("run s.yaml --set nodes.a.switches.in=[com.sho]").assertSays(2, "com.sho, but");
         lab.dsim("hunt s.yaml --set nodes.a.switches.in=[com.shop]")
                 .assertSays(1, "at: [\"Ledger.java:1\"", "in: [com.shop]", "classes, ledger.jar; not in the JDK.");
     }

@@ -68,8 +68,11 @@ final class JavaSession implements Launcher.Session {
         for (ProgramNode node : nodes) {
             JavaCommand command = JavaCommand.parse(node.commandLine());
             Path folder = JavaLauncher.folder(node);
-            List<Object> key =
-                    ImmutableList.of(folder, command.program(), node.config().edition(), node.config().switches().libraries());
+            List<Object> key = ImmutableList.of(
+                    folder,
+                    command.program(),
+                    node.config().edition(),
+                    node.config().switches().libraries());
             if (!built.containsKey(key)) {
                 built.put(key, build(node, command, folder));
             }
@@ -86,8 +89,9 @@ final class JavaSession implements Launcher.Session {
         }
         Jdk jdk = requireNonNull(jdks.get(edition));
         try {
-            BuiltProgram program =
-                    SwitchedLibraries.add(new ProgramBuilder(cache, jdk, new ClassPath(command, folder, edition), folder).build(), node.config().switches().libraries());
+            BuiltProgram program = SwitchedLibraries.add(
+                    new ProgramBuilder(cache, jdk, new ClassPath(command, folder, edition), folder).build(),
+                    node.config().switches().libraries());
             Set<Path> jars = program.given().jars();
             Path own = cache.get("classes-" + program.key(), empty -> {});
             Path libraries = cache.get("libraries-" + CacheKeys.of(jdk.fingerprint(), jars), empty -> {});
@@ -115,7 +119,8 @@ final class JavaSession implements Launcher.Session {
         ImmutableList<RewrittenClasses> classes = requireNonNull(rewritten.get(program.key()));
         Jdk jdk = requireNonNull(jdks.get(program.given().edition()));
         Mounts mounts = new Mounts(JavaLauncher.folder(start.node()));
-        List<String> words = jdk.command(command.options(), directory, start.debugger().isPresent());
+        List<String> words =
+                jdk.command(command.options(), directory, start.debugger().isPresent());
         start.debugger().map(DebugAgent::option).ifPresent(words::add);
         List<String> classPath = classPath(program, mounts);
         boolean isSetByNode = program.given().edition().isAtLeast(Edition.FOURTH);

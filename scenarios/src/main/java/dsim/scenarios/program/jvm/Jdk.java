@@ -209,7 +209,8 @@ final class Jdk {
      */
     List<String> command(List<String> programOptions, Path scratch, boolean needsAgent) throws IOException {
         Optional<Path> home = image.filter(any -> !needsAgent); // an image has no agent for debuggers
-        List<String> words = Lists.newArrayList(home.orElse(HOME).resolve("bin/java").toString());
+        List<String> words =
+                Lists.newArrayList(home.orElse(HOME).resolve("bin/java").toString());
         words.addAll(options(programOptions));
         if (home.isPresent()) {
             words.add("-XX:ArchiveRelocationMode=0");
