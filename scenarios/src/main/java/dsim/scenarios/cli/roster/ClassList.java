@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.roster;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
@@ -42,7 +44,7 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
     private static final Pattern VALUE = Pattern.compile("[a-z][\\w.\\[\\]-]*=");
     private static final Pattern PATH =
-            Pattern.compile("(?:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
+            Pattern.compile("(?i:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
 
     /** A separator comes before a value or the name of a column, or else after that of the first column. */
     private static final Pattern SEPARATOR = Pattern.compile("(?mi)^(?!#)(?:.*?([,;\t])[ \"]*(?:folder|student|" + VALUE
@@ -77,22 +79,22 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
         } catch (CsvParseException e) {
             throw new TableException(rows.line + 1, "a cell that begins with a quote has to end with one");
         }
-        return new ClassList(rows.values.build(), ImmutableTable.copyOf(rows.cells));
+        return new ClassList(ImmutableListMultimap.copyOf(rows.values), ImmutableTable.copyOf(rows.cells));
     }
 
     /** The rows that have been read. */
     private static final class Rows {
 
-        private final ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
+        private final ListMultimap<String, String> values = LinkedListMultimap.create();
         private final Table<String, String, String> cells = TreeBasedTable.create();
         private List<String> header = List.of();
         private int line;
 
         void add(CsvRecord record) {
             List<String> row = Lists.transform(record.getFields(), String::strip);
-            boolean isFirst = line == 0;
             line = (int) record.getStartingLineNumber();
-            if (isFirst && row.stream().anyMatch(FOLDER.asMatchPredicate().or(PATH.asMatchPredicate()))) {
+            if (header.isEmpty() && values.isEmpty() && isHeader(row)) {
+                cells.clear(); // those of a title
                 header = row;
                 return;
             }
@@ -122,6 +124,11 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
                     cells.put(student, column.isEmpty() ? String.valueOf(i + 1) : column, cell);
                 }
             }
+        }
+
+        private static boolean isHeader(List<String> row) {
+            return row.stream().anyMatch(FOLDER.asMatchPredicate().or(PATH.asMatchPredicate()))
+                    && row.stream().noneMatch(cell -> cell.contains("="));
         }
 
         /** Spreadsheets may leave out the empty cells at the end of a row. */

@@ -38,6 +38,12 @@ class ClassListTest {
     }
 
     @Test
+    void findsTheHeaderBelowATitleAndTakesNoRowWithAValueForOne() {
+        assertEquals(List.of("stop.at=1s"), ClassList.parse("Lab 5,2026\nfolder,stop.at\nkim,1s").of("kim"));
+        assertEquals(List.of("a=1"), ClassList.parse("student,a=1").of("student"));
+    }
+
+    @Test
     void findsTheFolderByItsColumn() {
         ClassList list = ClassList.parse("sep=;\nvalues;Folder;mail\na=1;zoe\u0308;z@example.org\n");
 

@@ -78,6 +78,11 @@ def merkle_root(hashes: list[bytes]) -> bytes:
     return hashes[0]
 
 
+def own_height(run: Any) -> str:
+    """The student's cell in the class list, if there is one."""
+    return "".join(cell for column, cell in run.cells.items() if column.lower() == "height")
+
+
 class Client:
     """What one copy of the program has done."""
 
@@ -89,7 +94,7 @@ class Client:
         blocks = [frame.payload for frame in self.received if frame.command == "block"]
         self.blocks = {self.heights[digest(block[:80])]: block for block in blocks}
         self.text = "\n".join(line.text for line in run.lines if line.node == node)
-        self.wanted = (run.cells.get("height") or run.commands[node].split()[-1]).strip()
+        self.wanted = own_height(run) or run.commands[node].split()[-1]
 
     def fail(self, reason: str) -> None:
         """The failure is shown at the last message of the client."""
@@ -171,7 +176,7 @@ def doubt_argument(run: Any, clients: list[Client]) -> None:
     is_alike = all(other.blocks.keys() == first.blocks.keys() for other in others) and commands.count(commands[0]) > 1
     is_given = any(client.wanted in map(str, client.blocks) for client in clients)
     has_walked = first.blocks or any(first.hashes[-1] in frame.payload for frame in first.received)
-    if is_alike and has_walked and not is_given and not run.cells.get("height"):
+    if is_alike and has_walked and not is_given and not own_height(run):
         got = f"fetches block {min(first.blocks)}" if first.blocks else "walks to the end of the chain"
         run.leave_open(f"the program {got} for any argument: if its height is built in, name it in the class list")
 
