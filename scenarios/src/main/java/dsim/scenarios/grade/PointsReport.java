@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.scenarios.program.Duty;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -14,7 +14,7 @@ final class PointsReport {
 
     private final ImmutableList<Duty> duties;
     private final List<Mark> marks;
-    private final Map<Mark, Score> scores = new IdentityHashMap<>();
+    private final Map<String, Score> byStudent = new HashMap<>();
 
     PointsReport(ImmutableList<Duty> duties, List<Mark> marks) {
         this.duties = duties;
@@ -22,7 +22,7 @@ final class PointsReport {
     }
 
     private Score of(Mark mark) {
-        return scores.computeIfAbsent(mark, any -> Score.of(mark, duties));
+        return byStudent.computeIfAbsent(mark.submission().student(), any -> Score.of(mark, duties));
     }
 
     /** The table for people. */

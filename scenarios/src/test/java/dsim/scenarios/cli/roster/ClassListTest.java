@@ -39,7 +39,9 @@ class ClassListTest {
 
     @Test
     void findsTheHeaderBelowATitleAndTakesNoRowWithAValueForOne() {
-        assertEquals(List.of("stop.at=1s"), ClassList.parse("Lab 5,2026\nfolder,stop.at\nkim,1s").of("kim"));
+        assertEquals(
+                List.of("stop.at=1s"),
+                ClassList.parse("Lab 5,2026\nfolder,stop.at\nkim,1s").of("kim"));
         assertEquals(List.of("a=1"), ClassList.parse("student,a=1").of("student"));
     }
 
