@@ -89,6 +89,30 @@ class HuntOfProgramsIT {
                 .assertSays(1, "at: [\"Ledger.java:1\"", "in: [com.shop]", "classes, ledger.jar; not in the JDK.");
     }
 
+    @Test
+    void switchesThreadsInAPythonPackageThatIsNamed() throws IOException {
+        PythonLab.assumePython();
+        PythonLab lab = new PythonLab(directory);
+        lab.write("site-packages/shop.py", "n = 0\ndef add():\n    global n\n    n = int(n) + 1");
+        lab.write("a.py", """
+                import shop
+                def work():
+                    for i in range(20): shop.add()
+                threads = [threading.Thread(target=work), threading.Thread(target=work)]
+                for each in threads: each.start()
+                for each in threads: each.join()
+                print("whole" if shop.n == 40 else "LOST")
+                """);
+        lab.write("s.yaml", """
+                stop: {at: 9s}
+                nodes: {a: {python: PYTHONPATH=site-packages a.py}}
+                expect: [{always: {never-prints: LOST}}]
+                """);
+
+        lab.dsim("hunt s.yaml --set nodes.a.switches.in=[shop]").assertSays(1, "at: [\"shop.py:5\"]");
+        lab.dsim("run s.yaml --set nodes.a.switches.in=[shoe]").assertSays(2, "'shoe', which is no installed package");
+    }
+
     private static void tool(String name, String... arguments) {
         assertEquals(0, ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments));
     }

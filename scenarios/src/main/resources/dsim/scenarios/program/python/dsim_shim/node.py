@@ -102,7 +102,6 @@ def _prepare(setup: dict[str, Any]) -> None:
     preemption.start(
         int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=since_edition_3
     )
-    preemption.include(setup["libraries"])
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()
@@ -137,6 +136,7 @@ def run(descriptor: int) -> NoReturn:
     _prepare(setup)
     _await_step()
     replace(logging, _startTime=time.time_ns() if sys.version_info >= (3, 13) else time.time())
+    preemption.include(setup["libraries"])
     debugging.begin()
     status = _run_main(setup)
     with contextlib.suppress(SystemExit, KeyboardInterrupt):  # of a signal handler
