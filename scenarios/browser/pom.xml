@@ -54,6 +54,38 @@
 
   <build>
     <plugins>
+      <!-- This plugin comes first, so that Maven keeps the order of the others when a profile of the parent names one of them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <workingDirectory>${scenarios}</workingDirectory>
+        </configuration>
+        <executions>
+          <!-- The tests need the compiled simulator and the archive. -->
+          <execution>
+            <id>default-test</id>
+            <phase>integration-test</phase>
+          </execution>
+          <!-- The tests of the module "scenarios" that have more to check now. -->
+          <execution>
+            <id>scenarios</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <testClassesDirectory>${scenarios}/target/test-classes</testClassesDirectory>
+              <includes combine.self="override">
+                <include>**/DocsTest.java</include>
+                <include>**/PackagedJarsIT.java</include>
+              </includes>
+              <groups>dist</groups>
+              <forkCount>1</forkCount>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Both jars of the module "scenarios" once more, with the classes of this one and the compiled simulator. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -193,37 +225,6 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <workingDirectory>${scenarios}</workingDirectory>
-        </configuration>
-        <executions>
-          <!-- The tests need the compiled simulator and the archive. -->
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-          <!-- The tests of the module "scenarios" that have more to check now. -->
-          <execution>
-            <id>scenarios</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <testClassesDirectory>${scenarios}/target/test-classes</testClassesDirectory>
-              <includes combine.self="override">
-                <include>**/DocsTest.java</include>
-                <include>**/PackagedJarsIT.java</include>
-              </includes>
-              <groups>dist</groups>
-              <forkCount>1</forkCount>
             </configuration>
           </execution>
         </executions>

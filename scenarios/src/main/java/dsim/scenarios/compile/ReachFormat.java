@@ -2,6 +2,7 @@ package dsim.scenarios.compile;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
@@ -94,8 +95,7 @@ final class ReachFormat {
     /** The group, with the note whether it names a program or a server for local members, or a program asks for its port. */
     static Group withPartners(ResolvedGroup resolved, List<ResolvedGroup> all) {
         Group group = resolved.group();
-        Set<String> named =
-                params(resolved).values().stream().flatMap(ReachFormat::texts).collect(Collectors.toSet());
+        ImmutableSet<String> named = params(resolved).values().stream().flatMap(ReachFormat::texts).collect(ImmutableSet.toImmutableSet());
         boolean hasPartners = all.stream().anyMatch(other -> {
             boolean isProgram = ProgramFormat.isProgram(other.group().algorithm());
             boolean isNamed = named.contains(other.group().name())

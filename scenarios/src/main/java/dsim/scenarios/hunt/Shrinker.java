@@ -485,9 +485,7 @@ public final class Shrinker {
         keep(isReplaced ? best : before);
     }
 
-    private static List<Tree> joined(List<Tree> some, List<Tree> others) {
-        List<Tree> all = new ArrayList<>(some);
-        all.addAll(others);
+    private static List<Tree> joined(List<Tree> head, List<Tree> tail) { List<Tree> all = new ArrayList<>(head); all.addAll(tail);
         return all;
     }
 

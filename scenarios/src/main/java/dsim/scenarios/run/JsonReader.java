@@ -3,7 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.grack.nanojson.JsonParserException;
-import com.grack.nanojson.JsonReader.Type;
+
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,13 +36,13 @@ public final class JsonReader {
             json.array();
             json.next();
             Object value = value(json, 0);
-            if (!json.next() || json.current() != Type.NULL || json.next()) {
+            if (!json.next() || json.current() != com.grack.nanojson.JsonReader.Type.NULL || json.next()) {
                 throw new BrokenRecordException("invalid JSON: unexpected content after the first value");
             }
             return value;
         } catch (JsonParserException e) {
             throw new BrokenRecordException("invalid JSON, in line " + e.getLinePosition() + ": "
-                    + e.getMessage().replaceFirst(" on line .*", ""));
+                    + String.valueOf(e.getMessage()).replaceFirst(" on line .*", ""));
         }
     }
 

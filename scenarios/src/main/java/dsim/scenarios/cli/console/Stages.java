@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.console;
 
+import java.util.Objects;
 import com.google.common.base.Throwables;
 import java.time.Duration;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class Stages {
             if (interruption.isWanted()) { // the terminal has sent the signal to a checker too
                 return Optional.empty();
             }
-            Throwables.throwIfUnchecked(e.getCause());
+            Throwables.throwIfUnchecked(Objects.requireNonNull(e.getCause()));
             throw new AssertionError(e);
         } catch (InterruptedException e) {
             thread.interrupt();

@@ -106,7 +106,7 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
             boolean hasValue = false;
             for (int i = 0; i < row.size(); i++) {
                 String cell = row.get(i);
-                String column = Iterables.get(header, i, "");
+                String column = i < header.size() ? header.get(i) : "";
                 if (i == folderColumn || cell.isEmpty()) {
                     continue;
                 }
