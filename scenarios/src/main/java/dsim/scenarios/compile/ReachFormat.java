@@ -2,10 +2,10 @@ package dsim.scenarios.compile;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.scenarios.compile.GroupFormat.ResolvedGroup;
@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The keys {@code host} and {@code port} of a group: the addresses that programs have built in. */
@@ -95,7 +94,8 @@ final class ReachFormat {
     /** The group, with the note whether it names a program or a server for local members, or a program asks for its port. */
     static Group withPartners(ResolvedGroup resolved, List<ResolvedGroup> all) {
         Group group = resolved.group();
-        ImmutableSet<String> named = params(resolved).values().stream().flatMap(ReachFormat::texts).collect(ImmutableSet.toImmutableSet());
+        ImmutableSet<String> named =
+                params(resolved).values().stream().flatMap(ReachFormat::texts).collect(ImmutableSet.toImmutableSet());
         boolean hasPartners = all.stream().anyMatch(other -> {
             boolean isProgram = ProgramFormat.isProgram(other.group().algorithm());
             boolean isNamed = named.contains(other.group().name())

@@ -485,7 +485,9 @@ public final class Shrinker {
         keep(isReplaced ? best : before);
     }
 
-    private static List<Tree> joined(List<Tree> head, List<Tree> tail) { List<Tree> all = new ArrayList<>(head); all.addAll(tail);
+    private static List<Tree> joined(List<Tree> head, List<Tree> tail) {
+        List<Tree> all = new ArrayList<>(head);
+        all.addAll(tail);
         return all;
     }
 

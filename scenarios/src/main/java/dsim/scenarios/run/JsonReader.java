@@ -3,7 +3,6 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.grack.nanojson.JsonParserException;
-
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;

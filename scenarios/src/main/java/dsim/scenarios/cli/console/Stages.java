@@ -1,8 +1,8 @@
 package dsim.scenarios.cli.console;
 
-import java.util.Objects;
 import com.google.common.base.Throwables;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
