@@ -4,6 +4,7 @@ import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.RESULT;
 
 import java.lang.management.MemoryUsage;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ public final class Beans {
     private static final long MACHINE_BYTES = 8L << 30;
     private static final long POOL_BYTES = 1 << 20;
 
-    private static List<String> options = List.of();
+    private static List<String> options = new ArrayList<>();
 
     private Beans() {}
 

@@ -34,10 +34,19 @@ public final class Initializers {
         }
     }
 
+    /** Whether the current thread runs the static initializer of a class. */
+    public static boolean isRunning(Class<?> type) {
+        return running > 0 && Scheduler.current.holds(monitorOf(type.getName()));
+    }
+
+    private static String monitorOf(String className) {
+        return (className.replace('.', '/') + ".<clinit>").intern();
+    }
+
     @Hook(at = ENTRY, of = "java/lang/Class.forName(Ljava/lang/String;)", firstEdition = 4)
     public static void beforeLoading(String name) {
         if (running > 0) {
-            await((name.replace('.', '/') + ".<clinit>").intern());
+            await(monitorOf(name));
         }
     }
 

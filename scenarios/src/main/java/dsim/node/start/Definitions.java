@@ -3,9 +3,11 @@ package dsim.node.start;
 import static dsim.node.Hook.Place.ARGUMENT;
 import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.CALL;
+import static dsim.node.Hook.Place.ENTRY;
 
 import dsim.node.Channel;
 import dsim.node.Hook;
+import dsim.node.Initializers;
 import dsim.node.Refusals;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
@@ -13,9 +15,11 @@ import dsim.node.StoredClass;
 import dsim.node.Unsafe;
 import dsim.node.disk.Disk;
 import java.io.File;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -29,11 +33,13 @@ public final class Definitions {
 
     private static final String LOADER = "java/lang/ClassLoader";
     private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
+    private static final String LAMBDAS = "java/lang/invoke/InnerClassLambdaMetafactory";
 
     /** The directories for the classes of the program, and for those of libraries, which outlast an edit. */
-    private static List<String> directories = List.of();
+    private static List<String> directories = new ArrayList<>();
 
     private static boolean isLambda;
+    private static boolean needsGuard;
 
     private Definitions() {}
 
@@ -100,16 +106,30 @@ public final class Definitions {
             in = LOOKUP,
             firstEdition = 4)
     public static byte[] defineByLookup(byte[] bytes) {
-        boolean isOfJdk = isLambda;
+        boolean wasLambda = isLambda;
         isLambda = false;
-        return isOfJdk ? bytes : rewritten(bytes, 0);
+        return wasLambda ? defineLambda(bytes) : rewritten(bytes, 0);
     }
 
-    /** The class of a lambda only calls its method. */
+    /** The class of a lambda only calls its method. That needs a guard if the class of the method is still being initialized. */
+    @Hook(
+            at = ENTRY,
+            of = {"java/lang/invoke/LambdaMetafactory.metafactory", "java/lang/invoke/LambdaMetafactory.altMetafactory"
+            },
+            firstEdition = 4)
+    public static void beforeLinking(MethodHandles.Lookup host) {
+        needsGuard = Initializers.isRunning(host.lookupClass());
+    }
+
+    @Hook(at = ARGUMENT, of = LOOKUP + ".makeHiddenClassDefiner", in = LAMBDAS, since = 21, firstEdition = 4)
+    public static byte[] defineLambda(byte[] bytes) {
+        return needsGuard ? rewritten(bytes, 0) : bytes;
+    }
+
     @Hook(
             at = ARGUMENT,
             of = {LOOKUP + ".defineHiddenClass", LOOKUP + ".defineHiddenClassWithClassData"},
-            in = "java/lang/invoke/InnerClassLambdaMetafactory",
+            in = LAMBDAS,
             until = 20,
             firstEdition = 4)
     public static byte[] beforeLambda(byte[] bytes) {

@@ -6,6 +6,7 @@ import dsim.node.Hook;
 import dsim.node.Refusals;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public final class Uncaught {
     private static final int CAUSES_MAX = 12;
 
     /** The packages of the JDK that programs do not see, such as {@code com.sun.jdi=jdk.jdi}. */
-    private static List<String> hiddenPackages = List.of();
+    private static List<String> hiddenPackages = new ArrayList<>();
 
     private Uncaught() {}
 

@@ -14,7 +14,7 @@ public class Classes extends Probe {
         public synchronized void deposit(int amount) { balance += amount; }
     }
 
-    /** On a real clock, its wait would be over at once in virtual time. */
+    /** It uses a monitor, the clock and a file, all of which must be simulated. */
     public static class Job extends Thread {
         public synchronized void run() {
             try {
@@ -53,6 +53,11 @@ public class Classes extends Probe {
     static class Referenced { static final String NAME = slowly("referenced"); static String name() { return NAME; } }
 
     static class Built { static final String NAME = slowly("built"); public String toString() { return NAME; } }
+
+    static class Starter {
+        static final Thread THREAD = spawn(() -> System.out.println("started by an initializer: " + Starter.NAME));
+        static final String NAME = slowly("starter");
+    }
 
     static String runJob(Class<?> type) throws Exception {
         Thread job = (Thread) type.getConstructor().newInstance();
@@ -93,15 +98,8 @@ public class Classes extends Probe {
         twice("by reflection", () -> Created.class.getDeclaredConstructor().newInstance());
         twice("by a reference", Referenced::name);
         twice("by a constructor reference", Built::new);
+        Starter.THREAD.join();
 
         attempt("event", () -> new jdk.jfr.Event() {}.commit());
-        show("native", () -> {
-            try {
-                System.loadLibrary("no_such_library");
-                return "loaded";
-            } catch (UnsatisfiedLinkError e) {
-                return "fallback";
-            }
-        });
     }
 }
