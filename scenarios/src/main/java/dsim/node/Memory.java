@@ -30,20 +30,41 @@ public final class Memory {
     /** Room in which the runtime can report a full heap. */
     private static byte @Nullable [] reserve;
 
+    private static @Nullable Throwable firstError;
+
     private Memory() {}
 
+    /** A main method calls it too, since the first use of this class there needs memory. */
     public static void takeReserve() {
-        if (reserve == null) {
+        if (reserve == null && firstError == null) {
             reserve = new byte[RESERVE_BYTES];
         }
     }
 
-    /** Called before an exception leaves a thread or a main method. */
-    @Hook(at = ENTRY, of = "java/lang/Thread.dispatchUncaughtException", firstEdition = 4)
+    /** Called before an exception leaves a thread, a task or a main method. */
+    @Hook(
+            at = ENTRY,
+            of = {
+                "java/lang/Thread.dispatchUncaughtException",
+                "java/util/concurrent/FutureTask.setException",
+                "java/util/concurrent/CompletableFuture.encodeThrowable(Ljava/lang/Throwable;)"
+            },
+            firstEdition = 4)
+    @SuppressWarnings("StaticAssignmentOfThrowable") // it is kept for its stack
     public static void beforeReporting(Throwable error) {
         if (error instanceof OutOfMemoryError) {
             reserve = null;
+            firstError = firstError == null ? error : firstError;
         }
+    }
+
+    /** The error to report in the place of one. Only the first few for a full heap have a stack. */
+    public static Throwable withPlace(Throwable error) {
+        return error instanceof OutOfMemoryError
+                        && firstError != null
+                        && Reports.place(error.getStackTrace()).isEmpty()
+                ? firstError
+                : error;
     }
 
     /** Weak and soft references are never cleared. */

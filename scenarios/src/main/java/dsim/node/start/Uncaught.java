@@ -3,6 +3,7 @@ package dsim.node.start;
 import static dsim.node.Hook.Place.ENTRY;
 
 import dsim.node.Hook;
+import dsim.node.Memory;
 import dsim.node.Refusals;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
@@ -35,7 +36,7 @@ public final class Uncaught {
             }
         }
         if (!error.getClass().getName().equals("java.lang.ThreadDeath")) {
-            Reports.exception(error);
+            Reports.exception(Memory.withPlace(error));
         }
     }
 

@@ -111,10 +111,13 @@ class JavaProjectsIT {
     void failWithTheLineThatFillsTheHeap() throws IOException {
         lab.program("Main", """
                 class Leak { static final List<Object> ALL = new LinkedList<>(); }
-                while (true) Leak.ALL.add(new long[100]);""");
+                Runnable leak = () -> { while (true) Leak.ALL.add(new long[100]); };
+                if (args.length == 0) leak.run(); else java.util.concurrent.Executors.newFixedThreadPool(1).submit(leak).get();""");
 
-        lab.run("nodes: {a: {java: -Xmx32m Main.java}}")
-                .assertSays(1, "java.lang.OutOfMemoryError: Java heap space at Main.java:2");
+        for (String arguments : List.of("", "pool")) {
+            lab.run("nodes: {a: {java: -Xmx16m Main.java " + arguments + "}}")
+                    .assertSays(1, "java.lang.OutOfMemoryError: Java heap space at Main.java:2");
+        }
     }
 
     @Test

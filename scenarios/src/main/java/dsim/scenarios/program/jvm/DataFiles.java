@@ -51,11 +51,10 @@ final class DataFiles {
 
     private void addAll(Path directory, int depth) {
         for (File entry : ClassPath.list(directory)) {
-            if (entry.getName().matches(NOT_DATA) || ClassPath.isCompiledSource(entry.toPath())) {
-                continue;
-            } else if (entry.isFile()) {
+            boolean isData = !entry.getName().matches(NOT_DATA) && !ClassPath.isCompiledSource(entry.toPath());
+            if (isData && entry.isFile()) {
                 files.add(entry.toPath());
-            } else if (depth < ClassPath.DEPTH_MAX) {
+            } else if (isData && depth < ClassPath.DEPTH_MAX) {
                 addAll(entry.toPath(), depth + 1);
             }
         }

@@ -47,6 +47,8 @@ final class JvmProcess implements NodeProcess {
     private static final Pattern FULL_HEAP = Pattern.compile(
             "OutOfMemoryError|eden +space \\d+K, +(9\\d|100)% used(?s:.*)the +space \\d+K, +(99|100)% used");
 
+    private static final Pattern END_OF_DUMP = Pattern.compile("the +space .* used");
+
     /** A pipe has no timeout, so this ends a process that is late. */
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setDaemon(true).build());
@@ -148,7 +150,7 @@ final class JvmProcess implements NodeProcess {
                         .onExit()
                         .join();
             }
-            while (process.isAlive() && !log().contains("JNI global ref") && System.nanoTime() - end < 0) {
+            while (process.isAlive() && !END_OF_DUMP.matcher(log()).find() && System.nanoTime() - end < 0) {
                 Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(20));
             }
         } catch (IOException e) {

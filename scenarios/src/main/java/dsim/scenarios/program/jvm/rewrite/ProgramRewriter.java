@@ -98,7 +98,7 @@ public final class ProgramRewriter {
 
     /** The reflection that calls {@code main} needs memory to pass an {@code OutOfMemoryError} on. */
     private static void watchMemory(ClassNode type, MethodNode method) {
-        VirtualMonitors.enclose(type, method, new InsnList(), InsnList::new);
+        VirtualMonitors.enclose(type, method, Code.of(Code.call(Memory.class, "takeReserve", "()V")), InsnList::new);
         method.instructions.insertBefore(
                 method.instructions.getLast(),
                 Code.of(
