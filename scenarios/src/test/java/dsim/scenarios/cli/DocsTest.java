@@ -39,8 +39,11 @@ class DocsTest {
     private static final Pattern LINE = Pattern.compile("(?:scenarios/target/)?dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
     private static final Pattern ENDLESS =
-            Pattern.compile("new (algorithm .*|library)|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*"
-                    + "|.* --example library|hunt restart.yaml .*|.* --debug .*");
+            Pattern.compile("new (algorithm .*|library)|(live|serve) (?!.*--(for |offline |help)).*|.* --on .*");
+
+    /** They need a Maven project or a debugger. */
+    private static final Pattern OF_LIBRARY =
+            Pattern.compile(".* --example library|hunt restart.yaml .*|.* --debug .*");
 
     /** They need the simulator for browsers, which only a complete build has. */
     private static final Pattern IN_BROWSER = Pattern.compile("playground .*|.* --live");
@@ -165,8 +168,9 @@ class DocsTest {
             String arguments = command.group(1);
             boolean isEndless =
                     command.group(2) == null && ENDLESS.matcher(arguments).matches();
-            if (IN_BROWSER.matcher(arguments).matches()
-                    && DocsTest.class.getClassLoader().getResource(LivePage.INDEX) == null) {
+            if (OF_LIBRARY.matcher(arguments).matches()
+                    || IN_BROWSER.matcher(arguments).matches()
+                            && DocsTest.class.getClassLoader().getResource(LivePage.INDEX) == null) {
                 isEndless = true;
                 expected = ExitCode.OK;
             }
