@@ -7,57 +7,78 @@ public enum FaultKind {
     CRASH(
             Scope.NODES,
             true,
+            "crashes",
             "crashed",
             "nodes stop and lose what they had not persisted; with 'for' they restart at its end",
             "{at: 5s, for: 2s, crash: {pick: 2, of: p}}"),
     RESTART(
             Scope.NODES,
             false,
+            "restarts",
             "restarted",
             "crashed nodes start again, with their persisted state 'kept' or 'lost'",
             "{at: 5s, crash: p1}, {at: 15s, restart: last-crashed, state: lost}"),
     PAUSE(
             Scope.NODES,
             true,
+            "pauses",
             "paused",
             "nodes stop and keep their state; messages to them wait",
             "{at: 5s, for: 2s, pause: p1}"),
     CUT(
             Scope.LINKS,
             true,
+            "is cut",
             "cut",
             "links deliver nothing, in one or both directions",
             "{at: 5s, for: 2s, cut: {from: p1, to: p2}}"),
     PARTITION(
             Scope.LINKS,
             true,
+            "splits",
             "cut",
             "nodes are split into blocks that cannot reach each other",
             "{at: 5s, for: 2s, partition: {of: p, into: 2}}"),
-    HEAL(Scope.LINKS, false, "ended", "all cuts and partitions end", "{at: 5s, heal: all}"),
-    LOSS(Scope.LINKS, true, "lost", "links lose more messages", "{at: 5s, for: 2s, loss: {between: [p, p], p: 20%}}"),
-    SLOW(Scope.LINKS, true, "slowed", "links are slower", "{at: 5s, for: 2s, slow: {between: [p, p], factor: 10}}"),
+    HEAL(Scope.LINKS, false, "ends", "ended", "all cuts and partitions end", "{at: 5s, heal: all}"),
+    LOSS(
+            Scope.LINKS,
+            true,
+            "loses",
+            "lost",
+            "links lose more messages",
+            "{at: 5s, for: 2s, loss: {between: [p, p], p: 20%}}"),
+    SLOW(
+            Scope.LINKS,
+            true,
+            "slows",
+            "slowed",
+            "links are slower",
+            "{at: 5s, for: 2s, slow: {between: [p, p], factor: 10}}"),
     DUPLICATE(
             Scope.LINKS,
             true,
+            "duplicates",
             "duplicated",
             "links deliver more messages twice",
             "{at: 5s, for: 2s, duplicate: {between: [p, p], p: 20%}}"),
     CLOCK(
             Scope.NODES,
             false,
+            "jumps",
             "set the clock of",
             "clocks are set forward or back",
             "{at: 5s, clock: {node: p1, step: -30s}}"),
     LOSE(
             Scope.MESSAGE,
             false,
+            "is lost",
             "lost",
             "a single message is lost, named as reports name it",
             "{lose: p1->p2 Election#1}"),
     DELAY(
             Scope.MESSAGE,
             false,
+            "is delayed",
             "delayed",
             "a single message takes longer",
             "{delay: {message: p1->p2 Election#1, by: 300ms}}");
@@ -72,13 +93,15 @@ public enum FaultKind {
 
     private final Scope scope;
     private final boolean mayLast;
+    private final String presentTense;
     private final String pastTense;
     private final String doc;
     private final String example;
 
-    FaultKind(Scope scope, boolean mayLast, String pastTense, String doc, String example) {
+    FaultKind(Scope scope, boolean mayLast, String presentTense, String pastTense, String doc, String example) {
         this.scope = scope;
         this.mayLast = mayLast;
+        this.presentTense = presentTense;
         this.pastTense = pastTense;
         this.doc = doc;
         this.example = example;
@@ -92,6 +115,11 @@ public enum FaultKind {
     /** Returns whether such a fault can have a duration. The others take effect in an instant. */
     public boolean mayLast() {
         return mayLast;
+    }
+
+    /** Returns the verb for such a fault, such as {@code crashes} in {@code p1 crashes}. */
+    public String presentTense() {
+        return presentTense;
     }
 
     /** Returns the verb for its effect, such as {@code crashed} in {@code crashed p1}. */

@@ -8,6 +8,7 @@ import dsim.algorithms.election.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.ElectionObservation.Withdrew;
+import dsim.fault.FaultKind;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
                 word(event.subject())
                         .map(word -> word + " from " + name(event.node()) + " to " + name(event.peer()) + " is lost: "
                                 + event.reason());
-            case CRASH -> Optional.of(process + " crashes");
+            case CRASH -> Optional.of(process + " " + FaultKind.CRASH.presentTense());
             case PAUSE -> Optional.of(process + " is paused");
             case RESUME -> Optional.of(process + " resumes");
             case OBSERVATION ->

@@ -63,10 +63,13 @@ public final class Narrator {
         return switch (event.kind()) {
             case CRASH -> {
                 crashed.add(event.node());
-                yield Optional.of(node + " crashes");
+                yield Optional.of(node + " " + FaultKind.CRASH.presentTense());
             }
-            case START -> crashed.remove(event.node()) ? Optional.of(node + " restarts") : Optional.empty();
-            case PAUSE -> Optional.of(node + " pauses");
+            case START ->
+                crashed.remove(event.node())
+                        ? Optional.of(node + " " + FaultKind.RESTART.presentTense())
+                        : Optional.empty();
+            case PAUSE -> Optional.of(node + " " + FaultKind.PAUSE.presentTense());
             case RESUME -> Optional.of(node + " resumes");
             default -> Optional.empty();
         };

@@ -3,6 +3,7 @@ package dsim.scenarios.run;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.fault.Fault;
+import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
@@ -39,43 +40,41 @@ public final class FaultText {
         String lasting =
                 line.entry().lasting().map(each -> " for " + time(each)).orElse("");
         Fault fault = line.entry().fault();
+        String verb = " " + fault.kind().presentTense();
         if (fault instanceof Fault.Crash crash) {
-            return subject(line, crash.nodes(), " crashes", " crash") + lasting;
+            return subject(line, crash.nodes()) + lasting;
         } else if (fault instanceof Fault.Restart restart) {
-            return subject(line, restart.nodes(), " restarts", " restart")
-                    + (restart.keepsState() ? "" : " without saved state");
+            return subject(line, restart.nodes()) + (restart.keepsState() ? "" : " without saved state");
         } else if (fault instanceof Fault.Pause pause) {
-            return subject(line, pause.nodes(), " pauses", " pause") + lasting;
+            return subject(line, pause.nodes()) + lasting;
         } else if (fault instanceof Fault.StepClock step) {
-            return "the clock of " + names(affected(line, step.nodes())) + " jumps "
+            return "the clock of " + names(affected(line, step.nodes())) + verb + " "
                     + time(step.by().abs()) + (step.by().isNegative() ? " back" : " ahead");
         } else if (fault instanceof Fault.Partition partition) {
-            return "the network splits" + lasting + ": "
+            return "the network" + verb + lasting + ": "
                     + partition.blocks().stream().map(this::names).collect(Collectors.joining(" | "));
         } else if (fault instanceof Fault.Split split) {
-            return "the network splits" + lasting + ": "
+            return "the network" + verb + lasting + ": "
                     + (line.parts().isEmpty()
                             ? names(split.nodes()) + " into " + split.into() + " parts"
                             : line.parts().stream().map(this::names).collect(Collectors.joining(" | ")));
         } else if (fault instanceof Fault.Heal) {
             return "all cuts and partitions end";
         } else if (fault instanceof Fault.LoseMessage lose) {
-            return message(lose.message()) + " is lost";
+            return message(lose.message()) + verb;
         } else if (fault instanceof Fault.DelayMessage delay) {
-            return message(delay.message()) + " is delayed by " + time(delay.by());
+            return message(delay.message()) + verb + " by " + time(delay.by());
         }
-        return onLinks(fault) + lasting;
+        return onLinks(fault, "the network" + verb + " ") + lasting;
     }
 
-    private String onLinks(Fault fault) {
+    private String onLinks(Fault fault, String action) {
         if (fault instanceof Fault.Cut cut) {
-            return "the network is cut " + links(cut.from(), cut.to(), cut.bothWays());
+            return action + links(cut.from(), cut.to(), cut.bothWays());
         } else if (fault instanceof Fault.Lose lose) {
-            return "the network loses " + Numbers.percent(lose.probability()) + " "
-                    + links(lose.from(), lose.to(), lose.bothWays());
+            return action + Numbers.percent(lose.probability()) + " " + links(lose.from(), lose.to(), lose.bothWays());
         } else if (fault instanceof Fault.Duplicate copy) {
-            return "the network duplicates " + Numbers.percent(copy.probability()) + " "
-                    + links(copy.from(), copy.to(), copy.bothWays());
+            return action + Numbers.percent(copy.probability()) + " " + links(copy.from(), copy.to(), copy.bothWays());
         } else if (fault instanceof Fault.Slow slow) {
             String factor = slow.factor() == 1 ? "" : Numbers.significant(slow.factor(), 4) + " times as long";
             String added = slow.delay().isZero() ? "" : time(slow.delay()) + " longer";
@@ -85,11 +84,12 @@ public final class FaultText {
         throw new AssertionError("unhandled: " + fault);
     }
 
-    private String subject(FaultReport.Line line, Target planned, String singular, String plural) {
+    private String subject(FaultReport.Line line, Target planned) {
         Target nodes = affected(line, planned);
         boolean isOne =
                 nodes instanceof Target.Nodes known ? known.addresses().size() == 1 : nodes instanceof Target.Holders;
-        return names(nodes) + (isOne ? singular : plural);
+        FaultKind kind = line.entry().fault().kind();
+        return names(nodes) + " " + (isOne ? kind.presentTense() : kind);
     }
 
     private static Target affected(FaultReport.Line line, Target planned) {

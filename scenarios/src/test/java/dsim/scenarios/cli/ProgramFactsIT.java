@@ -85,7 +85,7 @@ class ProgramFactsIT {
         lab.run(nodes.replace("RULE", "decide: v, key: $2, op: $1") + "[{always: agreement}]")
                 .assertSays(0);
         lab.run(nodes.replace("RULE", "begin: get, key: $2") + "[{linearizable: map}]")
-                .assertSays(5, "no read was answered");
+                .assertSays(5, "were answered, but no read");
         lab.run(nodes.replace("RULE", "leader: other") + "[{always: at-most-one-leader}]")
                 .assertSays(5, "no node ever led");
         lab.run(nodes.replace("RULE", "id: $1") + "[{eventually: {prints: A}, after: crash}]")
