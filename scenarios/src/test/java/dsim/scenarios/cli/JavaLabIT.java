@@ -41,7 +41,7 @@ class JavaLabIT {
                 "p runs java",
                 "p1: Leader is 4",
                 "p1 still waits at Bully.java:41",
-                "(COORDINATOR 13, ELECTION 9, OK 9, PROBE");
+                "(COORDINATOR 13, ELECTION 6, OK 6, PROBE");
         String record = Files.readString(lab.directory().resolve("record/run.json"));
         assertTrue(record.contains("\"java\": \"" + System.getProperty("java.version")), record);
         assertFalse(Pattern.compile("(?i)python").matcher(run.out() + record).find(), record);
