@@ -75,9 +75,13 @@ final class NewJavaCommand implements Callable<Integer> {
             }
         });
         console.out().println(name + ": created. Build it, then look for the defect of its library:");
-        console.out().println("  " + new dsim.document.Command(ImmutableList.of("cd", name.toString())));
-        console.out().println("  mvn -q compile");
-        console.out().println("  " + console.call().with("hunt", "restart.yaml", "--no-shrink"));
+        console.out()
+                .println("  "
+                        + new dsim.document.Command(ImmutableList.of("mvn", "-q", "-f", name.toString(), "compile")));
+        console.out()
+                .println("  "
+                        + console.call()
+                                .with("hunt", name.resolve("restart.yaml").toString(), "--no-shrink"));
         return ExitCode.OK;
     }
 }
