@@ -236,6 +236,7 @@ public final class Eventually implements Expectation {
                 ImmutableList.of(),
                 false,
                 worst.judged(),
-                Optional.of(Duration.ofNanos(longestNanos)).filter(any -> pending.isEmpty()));
+                Optional.of(Duration.ofNanos(longestNanos)).filter(any -> pending.isEmpty()),
+                ImmutableList.of());
     }
 }

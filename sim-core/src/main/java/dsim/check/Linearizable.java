@@ -109,7 +109,11 @@ public final class Linearizable implements Expectation {
                         smallest.stream()
                                 .map(HistorySearch.Call::node)
                                 .distinct()
-                                .collect(ImmutableList.toImmutableList()));
+                                .collect(ImmutableList.toImmutableList()),
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        smallest.stream().map(HistorySearch.Call::begin).collect(ImmutableList.toImmutableList()));
             }
         }
         if (isUndecided) {

@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param isVerbatim whether the explanation may quote the output of a program, so that reports must not reword it
  * @param judged what the check has examined, if it reports that
  * @param worstCase of an {@link Eventually} that was met after each trigger, the longest time that this took
+ * @param quoted the operations that the explanation quotes, each as the position of its begin among all {@link Operation}
+ *     observations of the run, from 1
  */
 public record Verdict(
         String name,
@@ -32,7 +34,8 @@ public record Verdict(
         ImmutableList<Address> involved,
         boolean isVerbatim,
         Optional<Judged> judged,
-        Optional<Duration> worstCase) {
+        Optional<Duration> worstCase,
+        ImmutableList<Long> quoted) {
 
     /** A verdict that does not report what was examined. */
     public Verdict(
@@ -56,7 +59,8 @@ public record Verdict(
                 involved,
                 isVerbatim,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                ImmutableList.of());
     }
 
     /** A verdict that quotes no program. */
@@ -108,7 +112,8 @@ public record Verdict(
                 condition.involved(),
                 false,
                 judged,
-                Optional.empty());
+                Optional.empty(),
+                ImmutableList.of());
     }
 
     /** A verdict about a whole run. It is vacuous if it holds, and too little was examined. */
@@ -125,7 +130,8 @@ public record Verdict(
                 ImmutableList.of(),
                 false,
                 Optional.of(judged),
-                Optional.empty());
+                Optional.empty(),
+                ImmutableList.of());
     }
 
     /** Whether the check has neither passed nor failed, since it had too little to examine. */

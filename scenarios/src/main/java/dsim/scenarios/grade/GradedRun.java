@@ -15,7 +15,6 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunSummary;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -49,8 +48,6 @@ public record GradedRun(RunSummary summary) {
     /** The checks that may fail just because a rule has missed a kind of fact. */
     private static final Pattern NEEDS_ALL_FACTS = Pattern.compile(
             "(?:\\w+ )?(?:leader-agreed|at-most-one-leader|two-leaders|mutual-exclusion|linearizable)\\b");
-
-    private static final Pattern OF_CHECKER = Pattern.compile("'finally checker .*?' was not tested: (.*)");
 
     static GradedRun of(RunResult result, Evidence evidence, ImmutableMap<Note, String> incidents, List<Duty> duties) {
         RunSummary run = RunSummary.of(result);
@@ -144,7 +141,10 @@ public record GradedRun(RunSummary summary) {
 
     /** Why a checker cannot judge the run, if it has said so. */
     Optional<String> doubtOfChecker() {
-        return note(Note.LACK).map(OF_CHECKER::matcher).filter(Matcher::matches).map(doubt -> doubt.group(1));
+        return summary.vacuous().stream()
+                .findFirst()
+                .filter(first -> summary.outcome() != Status.FAIL && Checker.isNamed(first.check()))
+                .map(RunSummary.Failure::says);
     }
 
     /** Why a checker has failed the run, if one has. */

@@ -142,7 +142,7 @@ final class EventColumns implements TraceSink {
                 .min()
                 .orElse(0);
         EventColumns columns = new EventColumns(disturbedAt, changedAt, failure);
-        QuotedOperations quoted = new QuotedOperations(failure);
+        QuotedOperations quoted = new QuotedOperations(failure, verdicts);
         ScenarioRun.of(result.scenario(), columns, quoted);
         return columns.lines(
                 quoted.rows(result.ledger()),

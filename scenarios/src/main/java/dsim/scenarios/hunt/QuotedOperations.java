@@ -1,16 +1,16 @@
 package dsim.scenarios.hunt;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.check.Operation;
+import dsim.check.Verdict;
 import dsim.fault.FaultReport;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Finds the operations of clients that the explanation of a failure quotes, and the faults between them. */
@@ -23,15 +23,17 @@ final class QuotedOperations implements TraceSink {
 
     private final Failure failure;
 
-    /** One for each operation, such as {@code n1 read k -> 5 (1.200 to 1.300}. */
-    private final List<String> quotations;
+    /** See {@link Verdict#quoted}. */
+    private final ImmutableSet<Long> quoted;
 
+    private long position;
     private final Map<Caller, String> open = new HashMap<>();
     private final List<Row> rows = new ArrayList<>();
 
-    QuotedOperations(Failure failure) {
+    QuotedOperations(Failure failure, List<Verdict> verdicts) {
         this.failure = failure;
-        this.quotations = Splitter.on(" s)").splitToList(failure.explanation());
+        this.quoted =
+                verdicts.stream().flatMap(verdict -> verdict.quoted().stream()).collect(ImmutableSet.toImmutableSet());
     }
 
     @Override
@@ -39,6 +41,7 @@ final class QuotedOperations implements TraceSink {
         if (!(event.subject() instanceof Operation operation) || event.kind() != TraceEvent.Kind.OBSERVATION) {
             return;
         }
+        position++;
         Caller caller = new Caller(event.node(), operation.id());
         if (operation instanceof Operation.Done done) {
             String begun = open.remove(caller);
@@ -50,11 +53,8 @@ final class QuotedOperations implements TraceSink {
             }
             return;
         }
-        String text = event.node().host() + " " + words(operation);
-        String time = String.format(Locale.ROOT, "%.3f", event.timeNanos() / 1e9);
-        if (quotations.stream()
-                .anyMatch(each -> each.contains(" " + text + " ")
-                        && (each.contains("(" + time + " to ") || each.endsWith("(from " + time)))) {
+        if (quoted.contains(position)) {
+            String text = event.node().host() + " " + words(operation);
             open.put(caller, text);
             rows.add(new Row(event.timeNanos(), "begins: " + text));
         }

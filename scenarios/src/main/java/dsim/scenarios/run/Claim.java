@@ -32,7 +32,8 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
                 verdict.involved(),
                 isVerbatim,
                 verdict.judged(),
-                verdict.worstCase());
+                verdict.worstCase(),
+                verdict.quoted());
     }
 
     /**

@@ -207,7 +207,8 @@ final class ProgramRun implements TraceSink {
                         .collect(ImmutableList.toImmutableList()),
                 true,
                 verdict.judged(),
-                verdict.worstCase());
+                verdict.worstCase(),
+                ImmutableList.of());
     }
 
     private Checker.Result call(Checker<?> checker, RunResult result) {
