@@ -4,5 +4,5 @@ chaos: {kinds: [crash, pause, loss], for: 100ms..500ms, to: 500ms}
 nodes:
   g: {run: gcd}
   x: {run: gcd-nonsense, identity: [{days: 365, su-id: 9999999}], params: {gcd: g}}
-  p: {run: gcd-bully, params: {gcd: g}}
+  p: {run: gcd-bully, count: 2, params: {gcd: g}}
 expect: [{finally: leader-agreed}]

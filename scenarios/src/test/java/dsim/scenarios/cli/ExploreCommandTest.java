@@ -113,7 +113,7 @@ class ExploreCommandTest {
         file-transfer | 397
         gcd-bully | 627
         gcd-client | 631
-        gcd-nonsense | 1,205
+        gcd-nonsense | 804
         gossip | 871
         gossip-census | 1,063
         gossip-lab | 1,111

@@ -62,7 +62,7 @@ class StuckThreadsIT {
                             Executors.newFixedThreadPool(2).submit(() -> {});
                             Executors.newScheduledThreadPool(1).schedule(() -> {}, 1, TimeUnit.HOURS);
                             ExecutorService busy = Executors.newSingleThreadExecutor();
-                            for (int i = 0; i < 1000; i++) busy.submit(() -> { nap(); return 0; });
+                            for (int i = 0; i < 1000; i++) busy.submit(() -> { nap(); return 0; }); Thread.currentThread().join();
                         }
                         case "exits" -> { ExecutorService pool = Executors.newFixedThreadPool(1); pool.submit(() -> {}); Thread.sleep(3000); pool.submit(() -> {}); System.exit(0); }
                         default -> {
