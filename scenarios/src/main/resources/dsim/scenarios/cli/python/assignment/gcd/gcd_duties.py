@@ -1,4 +1,4 @@
-"""Judges a client of the GCD by whom it greets, and by the answers that it prints."""
+"""Judges a client of the GCD by the members that it greets, and by the answers that it prints."""
 
 from __future__ import annotations
 
