@@ -1,8 +1,10 @@
 package dsim.algorithms.election;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.Aggregate;
@@ -39,7 +41,11 @@ public final class ElectionHistory implements TraceSink {
     private final ImmutableMap<Class<?>, String> counted;
     private final List<ObservedElection> elections = new ArrayList<>();
     private final Map<Address, ProcessId> members = new LinkedHashMap<>();
-    private final Set<Address> started = new HashSet<>();
+    private final Set<String> hosts = new HashSet<>();
+
+    /** The receivers and types of the counted messages that were sent and have not arrived. Live, a sender has no known host. */
+    private final Multiset<List<Object>> underWay = HashMultiset.create();
+
     private final Set<Address> dead = new HashSet<>();
     private final Set<Address> paused = new HashSet<>();
     private IdOrder order = IdOrder.LARGEST;
@@ -104,10 +110,13 @@ public final class ElectionHistory implements TraceSink {
         switch (event.kind()) {
             case DELIVER -> {
                 isReaction = counted.containsKey(event.subject().getClass());
-                isForStranger = isReaction && !started.contains(event.peer());
+                isForStranger = isReaction
+                        && !underWay.remove(
+                                List.of(event.node(), event.subject().getClass()))
+                        && !hosts.contains(event.peer().host());
             }
             case START -> {
-                started.add(event.node());
+                hosts.add(event.node().host());
                 isReaction = false;
             }
             case TIMER, ACTION, DISCONNECT -> isReaction = false;
@@ -231,6 +240,9 @@ public final class ElectionHistory implements TraceSink {
 
     private void onSend(ObservedElection election, TraceEvent event) {
         String kind = counted.get(event.subject().getClass());
+        if (kind != null && members.containsKey(event.peer())) {
+            underWay.add(List.of(event.peer(), event.subject().getClass()));
+        }
         if (ElectionCost.OK.equals(kind) && isReaction && isForStranger && election.leader.isPresent()) {
             earlyAnswers.add(kind);
         } else if (kind != null) {

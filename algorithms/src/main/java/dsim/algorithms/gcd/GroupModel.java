@@ -212,13 +212,19 @@ final class GroupModel implements LiveModel {
                         .addAll(faults)
                         .addAll(lastCrashes())
                         .build(),
-                ImmutableList.of(
-                        "{always: at-most-one-leader}", "{eventually: leader-agreed, within: 20s, after: calm}"),
+                ImmutableList.of("{always: at-most-one-leader}", agreement()),
                 ImmutableList.of(
                         "The other members run dsim's algorithm with the recorded parameters, not their own code.",
                         "A member that was never heard again crashes here; it may have been slow or cut off.",
                         "A silence that ended is left out, unless the member had closed or changed its port.",
                         "Outages that no recorded member noticed are missing."));
+    }
+
+    /** A lone survivor agrees with nobody, so then the group is judged by the time before the crashes. */
+    private String agreement() {
+        return own.size() + others.size() - lastCrashes().size() < 2
+                ? "{sometimes: leader-agreed}"
+                : "{eventually: leader-agreed, within: 20s, after: calm}";
     }
 
     private static String yaml(ProcessId id) {
