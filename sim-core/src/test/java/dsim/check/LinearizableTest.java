@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizableTest {
@@ -85,6 +86,7 @@ class LinearizableTest {
     }
 
     @Test
+    @Tag("proof")
     void aContradictionCountsAlthoughAnotherKeyIsUndecided() {
         IntStream.range(0, 20).forEach(id -> write("a", id, "v" + id));
         IntStream.range(0, 20).forEach(id -> done("a", id, Optional.empty()));

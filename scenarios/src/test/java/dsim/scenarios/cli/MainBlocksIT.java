@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class MainBlocksIT {
     }
 
     @Test
+    @Tag("proof")
     void savesThemFromAPeer() throws IOException, InterruptedException {
         byte[] blocks = BlockFile.bytes(BitcoinNetwork.MAIN, MainNetwork.blocks());
         Path cache = directory.resolve("dsim/blocks-0-4312.blk");
