@@ -220,7 +220,7 @@ final class GroupModel implements LiveModel {
                         "Outages that no recorded member noticed are missing."));
     }
 
-    /** A lone survivor agrees with nobody, so then the group is judged by the time before the crashes. */
+    /** Returns the check for agreement. If fewer than two members survive, agreement at any time is sufficient. */
     private String agreement() {
         return own.size() + others.size() - lastCrashes().size() < 2
                 ? "{sometimes: leader-agreed}"
