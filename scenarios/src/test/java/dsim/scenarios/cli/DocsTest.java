@@ -153,6 +153,18 @@ class DocsTest {
         assertEquals(List.of(), broken);
     }
 
+    @Test
+    void keepFencesAndNumberedItemsOnLinesOfTheirOwn() throws IOException {
+        Pattern joined = Pattern.compile("```\\w* +\\S|\\S *```|[.:] [2-9]\\. [A-Z`]");
+
+        List<String> lines = Page.all().stream()
+                .flatMap(page -> page.text().lines())
+                .filter(line -> joined.matcher(line).find())
+                .toList();
+
+        assertEquals(List.of(), lines);
+    }
+
     private static boolean leadsSomewhere(Page page, URI link) throws IOException {
         Path target = link.getPath().isEmpty() ? page.file() : page.file().resolveSibling(link.getPath());
         return Files.exists(target)
