@@ -25,6 +25,7 @@ import dsim.check.Condition;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,6 +54,7 @@ class BullyTheoryTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
+    @Tag("proof")
     void matchesTheMeasuredCostOfAFalseAlarm(int n) {
         for (int i = 1; i <= n; i++) {
             Measurement group = new Measurement(electorate(n), Refusal.SILENT);

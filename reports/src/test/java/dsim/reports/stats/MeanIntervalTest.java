@@ -70,6 +70,7 @@ class MeanIntervalTest {
 
     @ParameterizedTest
     @MethodSource("laws")
+    @Tag("proof")
     void coversTheMeanWhereverItIsGiven(Law law) {
         Random random = new Random(1);
         for (int n : new int[] {10, 30, 100, 400}) {

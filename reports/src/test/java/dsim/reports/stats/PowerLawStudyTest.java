@@ -8,6 +8,7 @@ import dsim.random.Seed;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.PowerLawStudy.Plan;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PowerLawStudyTest {
@@ -127,6 +128,7 @@ class PowerLawStudyTest {
     }
 
     @Test
+    @Tag("proof")
     void supportsAMillionDegrees() {
         PowerLaw law = new PowerLaw(Scale.DISCRETE, 2.1, 1);
         Tally tally = Tally.of(Samples.ofPowerLaw(Samples.rng(2), law, 1_000_000));

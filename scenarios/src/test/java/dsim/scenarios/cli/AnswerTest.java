@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,7 @@ class AnswerTest {
         arbitrage-skewed-clocks      | fast 0 632 0
         uppercase-two-clients        | client2 has its answer after 2.04 s
         """)
+    @Tag("proof")
     void answersTheQuestionOfAScenario(String scenario, String answer) {
         String text = brief("run " + scenario, 100).replaceAll("\\s+", " ");
 

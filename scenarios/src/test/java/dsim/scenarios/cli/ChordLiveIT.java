@@ -143,6 +143,7 @@ class ChordLiveIT {
     @ParameterizedTest
     @MethodSource("orders")
     @Timeout(600)
+    @Tag("proof")
     void formsARingWithTheCoursePrograms(List<Integer> ports) throws Exception {
         Path program = directory.resolve("chord_f24.py");
         Files.writeString(program, Resources.toString(getClass().getResource("chord_f24.py"), StandardCharsets.UTF_8));

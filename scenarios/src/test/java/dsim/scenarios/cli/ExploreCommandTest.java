@@ -51,6 +51,7 @@ class ExploreCommandTest {
         "cristian-bug-late-answer, c, --window 0s..1.5s --set stop.at=4s",
         "raft-bug-lost-vote, n, --window 0s..500ms"
     })
+    @Tag("proof")
     void writesAScenarioThatFailsOnlyWithTheBug(String exercise, String group, String options) {
         dsim("explore " + exercise + " " + options).assertSays(1, "Smallest failing scenario");
 

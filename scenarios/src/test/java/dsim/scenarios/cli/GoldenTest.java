@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ class GoldenTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
+    @Tag("proof")
     void printsAPassedScenario(String scenario) {
         Shell.Said said = Shell.in(directory).run("run", scenario, "--brief");
 

@@ -19,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class LiveBitcoinIT {
     /** What real nodes did with an old block of a chain without witnesses, as far as nothing depends on chance. */
     @ParameterizedTest
     @CsvSource({"core, disconnected", "btcd, rejected"})
+    @Tag("proof")
     void reportsTheReactionToTheTamperedBlock(String family, String reaction) throws Exception {
         serving(ImmutableMap.of("family", family, "network", "regtest-presegwit"), node -> {
             Shell.Said said =

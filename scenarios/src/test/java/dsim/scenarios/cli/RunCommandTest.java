@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -329,6 +330,7 @@ class RunCommandTest {
     /** The first 10 s: some logs have a million lines. */
     @ParameterizedTest
     @MethodSource("scenarios")
+    @Tag("proof")
     void limitsLinesTo100Columns(String scenario) {
         Shell.Said said = shell.run("run", scenario, "--narrate", "--log", "columns", "--until", "10s");
 

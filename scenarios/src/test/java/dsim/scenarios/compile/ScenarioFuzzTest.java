@@ -171,6 +171,7 @@ class ScenarioFuzzTest {
     }
 
     @SeededTest(seeds = 300)
+    @Tag("proof")
     void reportsErrorsOfOverrides(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "set"));
         Overrides overrides = Overrides.none()

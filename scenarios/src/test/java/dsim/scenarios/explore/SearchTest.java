@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,6 +154,7 @@ class SearchTest {
     }
 
     @Test
+    @Tag("proof")
     void reachesAllInterleavingsOfTwoFifoSenders() {
         Exploration two = exploration(scenario("run: notes, count: 3, params: {notes: 3}"), true, Kind.LATE);
 

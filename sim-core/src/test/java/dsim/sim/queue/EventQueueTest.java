@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -287,6 +288,7 @@ class EventQueueTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("proof")
     void keepsTheOrderWhenTheBucketWidthChanges(DelayModel delays) {
         Pair pair = new Pair(20_000, KnownBits.ALL, rng(Seed.of(1)));
         for (int i = 0; i < 20_000; i++) {
