@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import dsim.document.Status;
+import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Variations;
@@ -13,7 +14,6 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
-import dsim.scenarios.run.ClaimText;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;
@@ -68,7 +68,7 @@ public record Submission(
             if (written.get(i) instanceof Tree.Mapping entry
                     && entry.value("points").orElse(null) instanceof Tree.Leaf leaf
                     && !leaf.isNothing()) {
-                String check = ClaimText.of(scenario.claims().get(i));
+                String check = ExpectationText.of(scenario.claims().get(i));
                 int earlier = seen.add(check, 1);
                 String name = earlier == 0 ? check : check + " #" + (earlier + 1);
                 BigDecimal points = BigDecimal.valueOf(ValueTypes.NUMBER.parse(leaf.text()));

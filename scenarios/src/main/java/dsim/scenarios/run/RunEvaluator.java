@@ -29,6 +29,7 @@ import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Section;
 import dsim.fault.FaultReport;
+import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.ProgramConfig;
@@ -181,7 +182,7 @@ public final class RunEvaluator {
     }
 
     private Claim claim(ExpectationSpec spec) {
-        String name = ClaimText.of(spec);
+        String name = ExpectationText.of(spec);
         if (spec instanceof ExpectationSpec.Always always) {
             return claim(always.check(), condition -> new Invariant(name, condition));
         } else if (spec instanceof ExpectationSpec.Eventually eventually) {
@@ -204,7 +205,7 @@ public final class RunEvaluator {
                     gauge.metric(),
                     atEnd.min(),
                     atEnd.max(),
-                    value -> ClaimText.observed(value, atEnd.measure().unit()));
+                    value -> ExpectationText.observed(value, atEnd.measure().unit()));
             return new Claim(bound, scenario.hasPrograms());
         } else if (spec instanceof ExpectationSpec.History history) {
             return new Claim(new Linearizable(name, history.model()), scenario.hasPrograms());

@@ -1,4 +1,4 @@
-package dsim.scenarios.run;
+package dsim.scenarios.compile;
 
 import dsim.algorithm.MetricDefinition;
 import dsim.scenarios.model.ExpectationSpec;
@@ -7,33 +7,33 @@ import java.math.MathContext;
 import java.time.Duration;
 
 /** Formats an expectation in one line, such as {@code eventually leader-agreed within 6s after crash}. */
-public final class ClaimText {
+public final class ExpectationText {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final MathContext OBSERVED = new MathContext(9);
 
-    private ClaimText() {}
+    private ExpectationText() {}
 
-    public static String of(ExpectationSpec claim) {
-        if (claim instanceof ExpectationSpec.Always always) {
+    public static String of(ExpectationSpec spec) {
+        if (spec instanceof ExpectationSpec.Always always) {
             return "always " + always.check().name();
-        } else if (claim instanceof ExpectationSpec.Eventually eventually) {
+        } else if (spec instanceof ExpectationSpec.Eventually eventually) {
             return "eventually " + eventually.check().name()
                     + eventually
                             .within()
                             .map(within -> " within " + seconds(within))
                             .orElse("")
                     + " after " + eventually.after().word();
-        } else if (claim instanceof ExpectationSpec.Finally last) {
+        } else if (spec instanceof ExpectationSpec.Finally last) {
             return "finally " + last.check().name();
-        } else if (claim instanceof ExpectationSpec.Sometimes sometimes) {
+        } else if (spec instanceof ExpectationSpec.Sometimes sometimes) {
             return "sometimes " + sometimes.check().name();
-        } else if (claim instanceof ExpectationSpec.AtEnd atEnd) {
+        } else if (spec instanceof ExpectationSpec.AtEnd atEnd) {
             return "at end " + atEnd.measure().name() + bounds(atEnd);
-        } else if (claim instanceof ExpectationSpec.History history) {
+        } else if (spec instanceof ExpectationSpec.History history) {
             return "linearizable " + history.model();
         }
-        throw new AssertionError("unhandled: " + claim);
+        throw new AssertionError("unhandled: " + spec);
     }
 
     private static String bounds(ExpectationSpec.AtEnd atEnd) {
@@ -52,7 +52,7 @@ public final class ClaimText {
     }
 
     /** The value of a metric, written like the bounds that it is compared with. */
-    static String observed(double value, MetricDefinition.Unit unit) {
+    public static String observed(double value, MetricDefinition.Unit unit) {
         return text(new BigDecimal(value, OBSERVED), unit);
     }
 
