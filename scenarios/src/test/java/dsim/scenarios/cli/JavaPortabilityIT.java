@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The record of a Java program replays in other places, and with later releases. */
 @Tag("proof")
@@ -82,11 +84,12 @@ class JavaPortabilityIT {
         new JarOutputStream(Files.newOutputStream(directory.resolve("dsim.jar")), manifest).close();
     }
 
-    @Test
-    void ofTheFifthRelease() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void ofARelease(String release) throws IOException {
         assumeTrue(System.getProperty("java.version").equals("17.0.15"), "digests differ between JDKs");
         JavaLab lab = new JavaLab(directory);
-        lab.copy(RESOURCES.resolve("releases/0.4.0/java"), "");
+        lab.copy(RESOURCES.resolve("releases/" + release + "/java"), "");
 
         lab.dsim("replay record --run-programs").assertSays(0, "identical: ");
     }

@@ -38,6 +38,7 @@ class StoredFilesTest {
     private static final String THIRD = "0.2.0";
     private static final String FOURTH = "0.3.0";
     private static final String FIFTH = "0.4.0";
+    private static final String SIXTH = "0.5.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -48,7 +49,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -97,6 +98,27 @@ class StoredFilesTest {
     void ofTheFifthReleaseIncludeAJournalThatOpens() {
         shell.run("replay", FIFTH + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.4.0", "3 PASS 99");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "raft-leader-crash", "tcp-timeout"})
+    void ofTheSixthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", SIXTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheSixthReleaseIncludeAProgram() {
+        PythonLab.assumePython();
+
+        Shell.in(directory.resolve(SIXTH))
+                .run("replay", "exchange", "--run-programs")
+                .assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void ofTheSixthReleaseIncludeAJournalThatOpens() {
+        shell.run("replay", SIXTH + "/journal.jsonl")
+                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.5.0", "3 PASS 99");
     }
 
     @Test
