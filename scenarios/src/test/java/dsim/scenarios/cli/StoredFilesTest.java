@@ -85,40 +85,27 @@ class StoredFilesTest {
         shell.run("replay", FIFTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
-    @Test
-    void ofTheFifthReleaseIncludeAProgram() {
-        PythonLab.assumePython();
-
-        Shell.in(directory.resolve(FIFTH))
-                .run("replay", "exchange", "--run-programs")
-                .assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @Test
-    void ofTheFifthReleaseIncludeAJournalThatOpens() {
-        shell.run("replay", FIFTH + "/journal.jsonl")
-                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.4.0", "3 PASS 99");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "raft-leader-crash", "tcp-timeout"})
     void ofTheSixthReleaseReplayAsIdentical(String name) {
         shell.run("replay", SIXTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
-    @Test
-    void ofTheSixthReleaseIncludeAProgram() {
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH})
+    void includeAProgram(String release) {
         PythonLab.assumePython();
 
-        Shell.in(directory.resolve(SIXTH))
+        Shell.in(directory.resolve(release))
                 .run("replay", "exchange", "--run-programs")
                 .assertSays(ExitCode.OK, "identical: ");
     }
 
-    @Test
-    void ofTheSixthReleaseIncludeAJournalThatOpens() {
-        shell.run("replay", SIXTH + "/journal.jsonl")
-                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.5.0", "3 PASS 99");
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH})
+    void includeAJournalThatOpens(String release) {
+        shell.run("replay", release + "/journal.jsonl")
+                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
     }
 
     @Test
@@ -133,18 +120,6 @@ class StoredFilesTest {
     void areKeptByTheSameRunWithTheSimpleTcp() {
         shell.run("run", TASK, "--set", "network.tcp=simple", "--out", SECOND + "/three")
                 .assertSays(ExitCode.OK, "(unchanged)");
-    }
-
-    @Test
-    void ofTheFourthReleaseIncludeAJournalThatOpens() {
-        shell.run("replay", FOURTH + "/journal.jsonl")
-                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.3.0", "3 PASS 99");
-    }
-
-    @Test
-    void ofTheThirdReleaseIncludeAJournalThatOpens() {
-        shell.run("replay", THIRD + "/journal.jsonl")
-                .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim 0.2.0", "3 PASS 99");
     }
 
     @ParameterizedTest
