@@ -187,30 +187,17 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <createDependencyReducedPom>false</createDependencyReducedPom>
-          <!-- Classes of libraries that nothing refers to are left out, unless a filter includes them. -->
-          <minimizeJar>true</minimizeJar>
           <extraJars>
             <extraJar>${project.build.directory}/dsim-notices.jar</extraJar>
           </extraJars>
           <filters>
-            <filter>
-              <artifact>dsim:*</artifact>
-              <includes>
-                <include>**</include>
-              </includes>
-            </filter>
-            <!-- The compiler for browsers, which the profile "dist" adds to both jars, uses further classes. -->
-            <filter>
-              <artifact>org.ow2.asm:*</artifact>
-              <includes>
-                <include>**</include>
-              </includes>
-            </filter>
-            <!-- Tables and messages of algorithms that are left out, and variants for other versions of Java. -->
+            <!-- Only hashes and elliptic curves are used: no tables, messages or variants for other versions of Java. -->
             <filter>
               <artifact>org.bouncycastle:*</artifact>
               <excludes>
                 <exclude>%regex[(?!org/bouncycastle/.*[.]class).*]</exclude>
+                <exclude>org/bouncycastle/jcajce/**</exclude>
+                <exclude>org/bouncycastle/pqc/**</exclude>
               </excludes>
             </filter>
           </filters>
@@ -225,25 +212,6 @@
             <configuration>
               <outputFile>${project.build.directory}/dsim.jar</outputFile>
               <filters combine.children="append">
-                <!-- The algorithms of users run with this jar, and may use these libraries. -->
-                <filter>
-                  <artifact>com.google.*:*</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>org.j*:*</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>org.apache.commons:commons-math3</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
@@ -289,7 +257,22 @@
                   <exclude>com.google.j2objc</exclude>
                 </excludes>
               </artifactSet>
+              <!-- Users commit this jar. So classes that nothing refers to are left out, unless a filter includes them. -->
+              <minimizeJar>true</minimizeJar>
               <filters combine.children="append">
+                <filter>
+                  <artifact>dsim:*</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
+                <!-- The compiler for browsers, which the profile "dist" adds, uses further classes. -->
+                <filter>
+                  <artifact>org.ow2.asm:*</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
