@@ -38,6 +38,7 @@
     <!-- Tests with this JUnit tag run with -Pproofs only, as does the larger part of the seeds of seeded tests. -->
     <excluded.tests>proof</excluded.tests>
     <seeds.percent>20</seeds.percent>
+    <test.order>alphabetical</test.order>
     <bitcoin.blocks>none</bitcoin.blocks>
 
     <!--
@@ -386,7 +387,7 @@
           <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
           <!-- Some tests wait, for other processes or for real clocks. -->
           <forkCount>1.5C</forkCount>
-          <runOrder>alphabetical</runOrder>
+          <runOrder>${test.order}</runOrder>
           <excludedGroups>${excluded.tests}</excludedGroups>
           <!-- Tests see neither the blocks of Bitcoin nor the cache of the user who runs them. -->
           <environmentVariables>
@@ -520,32 +521,38 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- What takes minutes: Error Prone and NullAway, many seeds, other JVMs, browsers, the commands of all pages. -->
+    <!-- What takes minutes: the format, Error Prone and NullAway, many seeds, other JVMs, browsers, the commands of all pages. -->
     <profile>
       <id>proofs</id>
       <properties>
         <excluded.tests/>
         <seeds.percent>100</seeds.percent>
+        <!-- The longest proofs, in dsim.scenarios.run, start first, so that none runs alone at the end. -->
+        <test.order>reversealphabetical</test.order>
       </properties>
       <modules>
         <module>.mvn/analysis</module>
       </modules>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
