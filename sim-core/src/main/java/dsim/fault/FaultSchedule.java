@@ -13,7 +13,8 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
      * @param at when it begins, in true time since the run began
      * @param lasting its duration; empty: until the end of the run, or none
      * @param mayBeIdle whether the run is valid if the fault has no effect
-     * @param text the fault as written in the scenario, for reports
+     * @param text the fault as written in a scenario, beginning with its {@linkplain FaultKind#toString() kind}. It is the subject
+     *     of the fault's events, and triggers recognise the kind by it
      */
     public record Entry(Duration at, Optional<Duration> lasting, Fault fault, boolean mayBeIdle, String text) {
 
