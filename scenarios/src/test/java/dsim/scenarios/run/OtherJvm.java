@@ -132,7 +132,10 @@ record OtherJvm(String name, List<String> command, int secondsMax) {
                 .read(scenario + ".yaml", ResourceLoader.folder(folder), Overrides.none())
                 .orThrow();
         int nodes = whole.groups().stream().mapToInt(Group::size).sum();
-        return nodes < MANY_NODES ? whole : whole.until(Duration.ofSeconds(secondsMax));
+        Duration limit = Duration.ofSeconds(secondsMax);
+        boolean endsEarlier =
+                whole.stop().at().filter(end -> end.compareTo(limit) <= 0).isPresent();
+        return nodes < MANY_NODES || endsEarlier ? whole : whole.until(limit);
     }
 
     private static List<String> events(Scenario scenario, long after, long upTo) {
