@@ -17,27 +17,11 @@
   <description>Checks the sources of all modules with Error Prone.</description>
 
   <dependencies>
-    <!-- So this module is built beside "scenarios". -->
+    <!-- With -Pdist, the analysis then runs beside TeaVM, which uses only one processor. -->
     <dependency>
       <groupId>dsim</groupId>
-      <artifactId>algorithms</artifactId>
-    </dependency>
-    <!-- The libraries of "scenarios". -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <artifactId>scenarios</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 
