@@ -32,7 +32,7 @@
     <exec.mainClass>dsim.scenarios.cli.Main</exec.mainClass>
     <exec.args>run bully-leader-crash --brief</exec.args>
     <exec.skip>true</exec.skip>
-    <!-- False in the modules that have benchmarks. -->
+    <!-- False in "scenarios", which runs those of sim-core too: JMH fails in a module where no benchmark matches. -->
     <bench.skip>true</bench.skip>
 
     <!-- Tests with this JUnit tag run with -Pproofs only, as does the larger part of the seeds of seeded tests. -->
@@ -692,7 +692,7 @@
                   <skip>${bench.skip}</skip>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${bench} -rf json -rff "${project.build.directory}/jmh.json"</commandlineArgs>
+                  <commandlineArgs>-classpath %classpath${path.separator}../sim-core/target/test-classes org.openjdk.jmh.Main ${bench} -rf json -rff "${project.build.directory}/jmh.json"</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -14,10 +14,6 @@
   <name>sim-core</name>
   <description>The simulator: actors, wires, network, faults, checks, traces, and the live host.</description>
 
-  <properties>
-    <bench.skip>false</bench.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * event objects; the object that was taken is the one that is added again, so that the baseline pays for no allocation. Both
  * read and write a tie and a payload for each event, and take the delays from one table.
  *
- * <p>Begin with {@code mvn -q -Pbench test-compile -pl sim-core -Dbench=EventQueueBenchmark}; compare within one run.
+ * <p>Begin with {@code mvn -q -Pbench clean test-compile -Dbench=EventQueueBenchmark}; compare within one run.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
