@@ -12,6 +12,7 @@ import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.HostClassPath;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ final class SeedFailures {
     private int vacuous;
     private int skipped;
     private @Nullable First first;
+    private String firstVacuous = "";
 
     SeedFailures(ExtensionContext context, int seeds, Optional<TestScenario> scenario) {
         this.context = context;
@@ -54,7 +56,14 @@ final class SeedFailures {
     }
 
     void passed(RunResult result) {
-        vacuous += result.outcome() == Status.VACUOUS ? 1 : 0;
+        if (result.outcome() != Status.VACUOUS) {
+            return;
+        }
+        vacuous++;
+        if (vacuous == 1) {
+            firstVacuous = "seed " + result.scenario().seed() + ": "
+                    + new RunReport(result).document().summary();
+        }
     }
 
     /** Counts a seed whose assumption does not hold, and aborts the test if that is true of all. */
@@ -76,8 +85,7 @@ final class SeedFailures {
                             + scenario.map(each -> writeFiles(each, failure)).orElse(""),
                     failure.thrown());
         } else if (vacuous + skipped == seeds) {
-            throw new AssertionError("vacuous: the faults had no effect in " + Numbers.counted(vacuous, "run")
-                    + ", so nothing was tested");
+            throw new AssertionError("vacuous: no run tested all that the scenario asks for; " + firstVacuous);
         }
     }
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Methods such as {@code @BeforeEach} run once for all seeds, so they cannot have these parameters. A failed assumption skips its
  * seed; if it skips all, the test is aborted. {@code @Timeout} applies to all seeds together.
  *
- * <p>A vacuous run fails the test, since a fault had no effect. With random faults, the test fails only if all runs are vacuous.
+ * <p>A {@linkplain dsim.document.Status#VACUOUS vacuous} run fails the test. With random faults, the test fails only if all runs are
+ * vacuous.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

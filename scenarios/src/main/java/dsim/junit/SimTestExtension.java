@@ -111,7 +111,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
                     throw new InterruptedException("interrupted at seed " + seed);
                 }
                 try {
-                    result.ifPresent(TestScenario::requirePassed);
+                    result.ifPresent(each -> scenario.orElseThrow().requirePassed(each));
                     invoke(call, seed, result);
                     result.ifPresent(failures::passed);
                 } catch (InterruptedException | OutOfMemoryError e) {

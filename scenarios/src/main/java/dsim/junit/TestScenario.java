@@ -101,8 +101,8 @@ record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, b
         }
     }
 
-    /** Throws an {@link AssertionError} if a check has failed, or a planned fault had no effect. */
-    static void requirePassed(RunResult result) {
+    /** Throws an {@link AssertionError} if a check has failed, or a run without random faults is vacuous. */
+    void requirePassed(RunResult result) {
         if (result.outcome() == Status.FAIL) {
             throw new AssertionError(
                     result.verdicts().stream()
@@ -111,8 +111,7 @@ record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, b
                                     + RunReport.explanation(verdict))
                             .collect(Collectors.joining("\n")),
                     result.thrown().orElse(null));
-        } else if (result.outcome() == Status.VACUOUS
-                && result.scenario().chaos().isEmpty()) {
+        } else if (result.outcome() == Status.VACUOUS && scenario.chaos().isEmpty()) {
             throw new AssertionError(
                     "vacuous: " + new RunReport(result).document().summary());
         }

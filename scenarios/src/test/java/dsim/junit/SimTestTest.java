@@ -2,10 +2,13 @@ package dsim.junit;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dsim.document.Status;
 import dsim.random.Seed;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -61,6 +65,17 @@ class SimTestTest {
 
         @SimTest(scenario = "idle-fault.yaml", seeds = 2)
         void isVacuous() {}
+
+        @SimTest(scenario = "short-losses.yaml", seeds = 10)
+        void isVacuousWithSomeSeeds(RunResult result) {
+            SEEN.add(result.outcome());
+        }
+
+        @SimTest(scenario = "idle-check.yaml", seeds = 2)
+        void judgesNothingUnderRandomFaults(RunResult result) {
+            assertFalse(result.ledger().isIdleFrom(0));
+            SEEN.add(new RunReport(result).document().summary());
+        }
 
         @SimTest(scenario = "bully-bug-old-leader.yaml", pinned = 18)
         void hasABug() {}
@@ -168,6 +183,20 @@ class SimTestTest {
 
         assertTrue(failure.contains("vacuous: a fault had no effect"), failure);
         assertTrue(failure.contains("'-Dtest=SimTestTest$Example#isVacuous'"), failure);
+    }
+
+    @Test
+    void passesIfOnlySomeRunsWithRandomFaultsAreVacuous() {
+        assertEquals("", failure("isVacuousWithSomeSeeds"));
+        assertEquals(Set.of(Status.PASS, Status.VACUOUS), Set.copyOf(SEEN));
+    }
+
+    @Test
+    void givesTheReasonOfTheReportIfAllRunsWithRandomFaultsAreVacuous() {
+        String failure = failure("judgesNothingUnderRandomFaults");
+
+        assertEquals(2, SEEN.size(), failure);
+        assertTrue(failure.endsWith("seed 1: " + SEEN.get(0)), failure);
     }
 
     @Test
