@@ -9,7 +9,7 @@ public enum Status implements Value {
     PASS,
     /** A check failed. */
     FAIL,
-    /** A fault had no effect, so the run did not test it. */
+    /** No check failed, but something was not tested: a check had too little to judge, or a fault had no effect. */
     VACUOUS,
     /** There is too little data for a verdict. */
     INCONCLUSIVE,

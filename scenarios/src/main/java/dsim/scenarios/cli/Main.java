@@ -40,7 +40,7 @@ import picocli.CommandLine.TypeConversionException;
         footer = {
             "",
             "Exit codes: 0 all checks passed, 1 a check failed, 2 bad usage or scenario, 3 a replay differs, "
-                    + "4 endpoint unreachable, 5 a fault had no effect, 70 internal error, 130 interrupted.",
+                    + "4 endpoint unreachable, 5 something was not tested, 70 internal error, 130 interrupted.",
             "First steps: 'dsim list', 'dsim run bully-leader-crash', 'dsim explain bully'."
         })
 public final class Main {

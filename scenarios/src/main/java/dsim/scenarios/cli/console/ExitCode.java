@@ -20,7 +20,7 @@ public final class ExitCode {
     /** An endpoint is unreachable, or an address is unavailable. */
     public static final int UNREACHABLE = 4;
 
-    /** All checks passed, but a fault had no effect. */
+    /** The result is {@link Status#VACUOUS}. */
     static final int VACUOUS = 5;
 
     /** The program itself has failed. */
