@@ -77,6 +77,10 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+    </dependency>
     <!-- For dsim.junit: comes with the tests that use it. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
