@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.check.Trigger;
 import dsim.fault.FaultKind;
-import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.registry.AlgorithmRegistry;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,9 +19,8 @@ class FaultTriggerTest {
     @ParameterizedTest
     @EnumSource
     void recognisesTheExampleOfEachKind(FaultKind kind) {
-        Scenario scenario = new ScenarioReader(AlgorithmRegistry.ofClassPath())
-                .read("test", "stop: {at: 20s}\nnodes: {p: {run: bully, count: 4}}\nfaults: [" + kind.example() + "]")
-                .orThrow();
+        Scenario scenario =
+                Scenario.parse("stop: {at: 20s}\nnodes: {p: {run: bully, count: 4}}\nfaults: [" + kind.example() + "]");
         Set<FaultKind> expected = EnumSet.noneOf(FaultKind.class);
         scenario.faults().entries().forEach(entry -> expected.add(entry.fault().kind()));
         expected.retainAll(TRIGGERS);
