@@ -306,7 +306,7 @@ public final class Simulation {
             return this;
         }
 
-        /** Adds a role, so that faults can target the nodes that hold it. Its tracker is added to the sinks if it is none yet. */
+        /** Adds a role, so that faults can target the nodes that hold it. Also adds its tracker as a sink, unless it is one already. */
         public Builder role(String name, RoleTracker tracker) {
             roles.put(name, tracker);
             return sinks.contains(tracker) ? this : sink(tracker);

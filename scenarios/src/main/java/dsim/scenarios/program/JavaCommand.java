@@ -45,7 +45,7 @@ public record JavaCommand(
     /**
      * Reads a command line.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the line is not a supported command for Java
      */
     public static JavaCommand parse(String line) {
         List<String> words = CommandWords.split(line);

@@ -16,7 +16,7 @@ public record PythonCommand(
     /**
      * Reads a command line.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the line is not a supported command for Python
      */
     public static PythonCommand parse(String line) {
         List<String> words = CommandWords.split(line);

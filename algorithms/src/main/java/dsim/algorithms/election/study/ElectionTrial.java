@@ -47,7 +47,7 @@ public record ElectionTrial(Situation situation, int n, String starter, Election
     /**
      * Nodes start elections at the same time. They know node n as the leader.
      *
-     * @param algorithm the word behind {@code run:}
+     * @param algorithm the name of the algorithm, such as {@code bully}
      * @param starter its number; 0 for all nodes but n
      * @param isCrashed whether node n has crashed before
      */
