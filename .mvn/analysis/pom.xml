@@ -51,6 +51,7 @@
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/algorithms/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/src/compat/java</compileSourceRoot>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/runtimes/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/scenarios/browser/src/main/java</compileSourceRoot>
               </compileSourceRoots>
               <outputDirectory>${project.build.directory}/analysis</outputDirectory>

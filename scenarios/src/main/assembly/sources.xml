@@ -35,6 +35,10 @@
       <outputDirectory/>
     </fileSet>
     <fileSet>
+      <directory>runtimes/java/dsim</directory>
+      <outputDirectory>dsim</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>browser/src/main/java</directory>
       <outputDirectory/>
     </fileSet>

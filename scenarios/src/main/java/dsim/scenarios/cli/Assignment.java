@@ -59,22 +59,23 @@ enum Assignment {
     /** All pages end alike. The type checker refuses two modules of one name, so those of Python begin with the lab's. */
     private void writeTo(Path directory) throws IOException {
         String lab = Ascii.toLowerCase(name());
+        String example = "assignment-" + lab + "/";
         for (String page : ImmutableList.of("README.md", "students.md")) {
-            Files.writeString(directory.resolve(page), resource(lab + "/" + page) + resource(page));
+            Files.writeString(directory.resolve(page), resource(example + page) + resource("end-of-" + page));
         }
         for (String file : ImmutableList.of("lab.yaml", "class.csv")) {
-            Files.writeString(directory.resolve(file), resource(lab + "/" + file));
+            Files.writeString(directory.resolve(file), resource(example + file));
         }
-        Files.writeString(directory.resolve("duties.py"), resource(lab + "/" + lab + "_duties.py"));
+        Files.writeString(directory.resolve("duties.py"), resource(example + lab + "_duties.py"));
         for (String folder : ImmutableList.of("skeleton", "reference")) {
             Files.writeString(
                     Files.createDirectory(directory.resolve(folder)).resolve(program),
-                    resource(lab + "/" + lab + "_" + folder + ".py"));
+                    resource(example + lab + "_" + folder + ".py"));
         }
     }
 
     private static String resource(String name) throws IOException {
         return Resources.toString(
-                Resources.getResource(Assignment.class, "python/assignment/" + name), StandardCharsets.UTF_8);
+                Resources.getResource(Assignment.class, "python/" + name), StandardCharsets.UTF_8);
     }
 }

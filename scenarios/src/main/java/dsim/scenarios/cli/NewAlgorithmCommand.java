@@ -92,7 +92,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
                 .buildOrThrow();
         for (Map.Entry<String, String> file : files.entrySet()) {
             String template = Resources.toString(
-                    Resources.getResource(NewAlgorithmCommand.class, "project/" + file.getValue()),
+                    Resources.getResource(NewAlgorithmCommand.class, "algorithm/" + file.getValue()),
                     StandardCharsets.UTF_8);
             write(
                     project.resolve(file.getKey()),

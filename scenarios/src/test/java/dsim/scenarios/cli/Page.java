@@ -35,6 +35,9 @@ record Page(Path file, String text) {
                 }
             }
         }
+        for (String folder : List.of("examples", "runtimes/java", "runtimes/python")) {
+            pages.add(read(ROOT.resolve("scenarios").resolve(folder).resolve("README.md")));
+        }
         return pages;
     }
 

@@ -56,8 +56,13 @@ class PublicInterfaceTest {
         ImmutableSet<String> names = publicNames();
         List<String> wrong = new ArrayList<>();
 
-        for (String module : List.of("sim-core", "reports", "algorithms", "scenarios")) {
-            Path root = Path.of("..", module, "src/main/java");
+        for (String sources : List.of(
+                "sim-core/src/main",
+                "reports/src/main",
+                "algorithms/src/main",
+                "scenarios/src/main",
+                "scenarios/runtimes")) {
+            Path root = Path.of("..", sources, "java");
             for (Path folder : packagesBelow(root)) {
                 String name = root.relativize(folder).toString().replaceAll("[/\\\\]", ".");
                 Path info = folder.resolve("package-info.java");
