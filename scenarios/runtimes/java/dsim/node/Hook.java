@@ -52,7 +52,7 @@ public @interface Hook {
     /** The last release of the JDK that needs the hook. */
     int until() default Integer.MAX_VALUE;
 
-    /** The first edition of programs that has the hook. The JDK is rewritten once for editions 1 to 3, and once for edition 4. */
+    /** The first edition of programs that has the hook. The JDK is rewritten once for editions 1 to 3, and once for each later one. */
     int firstEdition() default 1;
 
     /** The last edition of programs that has the hook. */

@@ -22,13 +22,16 @@ final class RewrittenClasses implements AutoCloseable {
     private final Path directory;
     private final URLClassLoader classes;
     private final Predicate<String> isOwn;
+    private final Edition edition;
     private @Nullable ProgramRewriter rewriter;
 
-    /** The name of the directory has to follow from the class path and the test. */
-    RewrittenClasses(Path directory, Iterable<Path> classPath, Predicate<String> isOwn) throws IOException {
+    /** The name of the directory has to follow from the class path, the test and the edition. */
+    RewrittenClasses(Path directory, Iterable<Path> classPath, Predicate<String> isOwn, Edition edition)
+            throws IOException {
         this.directory = directory;
         this.classes = ClassFiles.loader(classPath);
         this.isOwn = isOwn;
+        this.edition = edition;
     }
 
     Path directory() {
@@ -51,7 +54,7 @@ final class RewrittenClasses implements AutoCloseable {
         }
         ClassFiles.requireRunnable(name.replace('/', '.'), original);
         if (rewriter == null) {
-            rewriter = new ProgramRewriter(classes, Edition.FOURTH);
+            rewriter = new ProgramRewriter(classes, edition);
         }
         byte[] rewritten;
         try {
