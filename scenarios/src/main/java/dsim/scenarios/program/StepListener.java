@@ -6,6 +6,9 @@ import dsim.trace.TraceSink;
 /** A listener of a run that also follows the steps of programs. A program that only sleeps and computes causes no trace event. */
 public interface StepListener extends TraceSink {
 
+    /** Called when a node has started its process, also after a restart. */
+    default void onProcess(ProcessHandle process) {}
+
     /**
      * Called when all threads of a program wait. It may stop the run, as at an event.
      *

@@ -21,6 +21,7 @@ import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Variation;
 import dsim.sim.Simulation;
@@ -214,6 +215,8 @@ final class ProgramRun implements TraceSink {
     private Checker.Result call(Checker<?> checker, RunResult result) {
         try {
             return programs.check(checker, lines, result.ledger());
+        } catch (StalledException e) {
+            throw e;
         } catch (ProgramException e) {
             if (hasRaised
                     && result.outcome()

@@ -215,7 +215,7 @@ class JavaProgramsIT {
                     return depth == 0 ? 1 : size(depth - 1) + size(depth - 1); } }
                 new Tree().size(99);""");
 
-        said.assertSays(1, "of real time without waiting, at Main.java:2");
+        said.assertSays(1, "of processor time without waiting, at Main.java:2");
     }
 
     @ParameterizedTest

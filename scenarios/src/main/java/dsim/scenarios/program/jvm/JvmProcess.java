@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dsim.scenarios.program.process.NodeProcess;
+import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,7 +59,10 @@ final class JvmProcess implements NodeProcess {
     private final Path log;
     private final Process process;
     private final Future<?> timer;
-    private volatile OptionalLong deadline = OptionalLong.empty();
+    
+    /** The limit of the read or write in progress. */
+    private volatile Optional<ProcessorLimit> pending = Optional.empty();
+
     private volatile boolean isLate;
 
     JvmProcess(
@@ -85,12 +88,12 @@ final class JvmProcess implements NodeProcess {
         builder.environment().put("LC_ALL", "C.UTF-8");
         builder.environment().putAll(variables);
         this.process = builder.start();
-        this.timer = TIMER.scheduleWithFixedDelay(this::enforceDeadline, 1, 1, TimeUnit.SECONDS);
+        this.timer = TIMER.scheduleWithFixedDelay(this::enforceLimit, 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
-    public void write(ByteBuffer bytes, Duration limit) throws IOException {
-        deadline = OptionalLong.of(System.nanoTime() + limit.toNanos());
+    public void write(ByteBuffer bytes, ProcessorLimit limit) throws IOException {
+        pending = Optional.of(limit);
         try {
             process.getOutputStream().write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
             process.getOutputStream().flush();
@@ -98,13 +101,13 @@ final class JvmProcess implements NodeProcess {
         } catch (IOException e) {
             throw isLate ? new SocketTimeoutException() : e;
         } finally {
-            deadline = OptionalLong.empty();
+            pending = Optional.empty();
         }
     }
 
     @Override
-    public void read(ByteBuffer into, Duration limit) throws IOException {
-        deadline = OptionalLong.of(System.nanoTime() + limit.toNanos());
+    public void read(ByteBuffer into, ProcessorLimit limit) throws IOException {
+        pending = Optional.of(limit);
         try {
             int count =
                     process.getInputStream().read(into.array(), into.arrayOffset() + into.position(), into.remaining());
@@ -115,7 +118,7 @@ final class JvmProcess implements NodeProcess {
         } catch (IOException e) {
             throw isLate ? new SocketTimeoutException() : e;
         } finally {
-            deadline = OptionalLong.empty();
+            pending = Optional.empty();
         }
     }
 
@@ -133,8 +136,8 @@ final class JvmProcess implements NodeProcess {
         }
     }
 
-    private void enforceDeadline() {
-        if (deadline.stream().anyMatch(nanos -> System.nanoTime() - nanos > 0)) {
+    private void enforceLimit() {
+        if (pending.filter(ProcessorLimit::isOver).isPresent()) {
             isLate = true;
             dumpAndKill();
         }
@@ -157,6 +160,11 @@ final class JvmProcess implements NodeProcess {
             // the report then has no line
         }
         kill(true);
+    }
+
+    @Override
+    public Optional<ProcessHandle> handle() {
+        return Optional.of(process.toHandle());
     }
 
     boolean isAlive() {

@@ -2,6 +2,7 @@ package dsim.scenarios.program.process;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import dsim.scenarios.program.StalledException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -22,19 +23,18 @@ public final class NodeConnection implements AutoCloseable {
     private static final Splitter WORDS = Splitter.on(' ');
 
     private final NodeProcess process;
-    private final Duration stepLimit;
+    private final ProcessorLimit stepLimit;
     private final StringBuilder unsent = new StringBuilder();
     private final ByteBuffer received = ByteBuffer.allocate(1 << 14).flip();
-
-    /** How long the current step has taken the process. The time in which dsim prints does not count. */
-    private long waitedNanos;
 
     private int requests;
     private boolean hasLocks;
 
     public NodeConnection(NodeProcess process, Duration stepLimit) {
         this.process = process;
-        this.stepLimit = stepLimit;
+        ProcessorTime time = new ProcessorTime();
+        process.handle().ifPresent(time::add);
+        this.stepLimit = new ProcessorLimit(stepLimit, time::used);
     }
 
     /** A text as one word. */
@@ -56,13 +56,13 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     void beginStep() {
-        waitedNanos = 0;
+        stepLimit.restart();
     }
 
     /**
      * The words of the next line.
      *
-     * @throws SocketTimeoutException if the step takes too long
+     * @throws SocketTimeoutException if the step takes too much processor time, or the process is stalled
      * @throws IOException if the process has ended
      */
     public List<String> receive() throws IOException {
@@ -74,7 +74,7 @@ public final class NodeConnection implements AutoCloseable {
             }
             send(answer.get());
             if (++requests <= FREE_REQUESTS) {
-                waitedNanos = 0;
+                stepLimit.restart();
             }
         }
     }
@@ -95,27 +95,30 @@ public final class NodeConnection implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.wrap(unsent.toString().getBytes(StandardCharsets.US_ASCII));
         unsent.setLength(0);
         while (bytes.hasRemaining()) {
-            long begun = System.nanoTime();
             process.write(bytes, timeLeft());
-            waitedNanos += System.nanoTime() - begun;
+            stepLimit.onProgress();
         }
     }
 
     private char read() throws IOException {
         if (!received.hasRemaining()) {
-            long begun = System.nanoTime();
             process.read(received.clear(), timeLeft());
             received.flip();
-            waitedNanos += System.nanoTime() - begun;
+            stepLimit.onProgress();
         }
         return (char) received.get();
     }
 
-    private Duration timeLeft() throws SocketTimeoutException {
-        if (waitedNanos > stepLimit.toNanos()) {
+    private ProcessorLimit timeLeft() throws SocketTimeoutException {
+        if (stepLimit.isExceeded()) {
             throw new SocketTimeoutException();
         }
-        return stepLimit.minusNanos(waitedNanos);
+        return stepLimit;
+    }
+
+    /** After a timeout, throws a {@link StalledException} with this name unless the process has used up its processor time. */
+    public void requireNotStalled(String name) {
+        stepLimit.requireNotStalled(name);
     }
 
     /** Lets {@link #close} wait until the kernel has released the locks of the process. */

@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,17 +13,20 @@ public interface NodeProcess {
     /**
      * Writes at least one byte.
      *
-     * @throws SocketTimeoutException if that takes longer than the limit
+     * @throws SocketTimeoutException if the limit is {@linkplain ProcessorLimit#isOver over} before
      */
-    void write(ByteBuffer bytes, Duration limit) throws IOException;
+    void write(ByteBuffer bytes, ProcessorLimit limit) throws IOException;
 
     /**
      * Reads at least one byte.
      *
-     * @throws SocketTimeoutException if that takes longer than the limit
+     * @throws SocketTimeoutException if the limit is {@linkplain ProcessorLimit#isOver over} before
      * @throws EOFException if the process has ended
      */
-    void read(ByteBuffer into, Duration limit) throws IOException;
+    void read(ByteBuffer into, ProcessorLimit limit) throws IOException;
+
+    /** The process of the operating system; empty if it is not known yet, or has ended at once. */
+    Optional<ProcessHandle> handle();
 
     /** Answers a line that is a request to the launcher, and no part of the run; empty for any other line. */
     default Optional<String> answer(List<String> words) {

@@ -12,6 +12,7 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.process.Directories;
+import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Calls the function {@code check(run)} of a user's file, in an ordinary Python process. See {@code call_checker.py}. */
 record CheckerProcess(Checker<?> checker, Path directory) {
@@ -116,8 +116,8 @@ record CheckerProcess(Checker<?> checker, Path directory) {
         Process process = builder.start();
         try {
             process.getOutputStream().close();
-            if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
-                throw broken("did not return within " + SECONDS_MAX + " s");
+            if (!ProcessorLimit.awaitExit(process, Duration.ofSeconds(SECONDS_MAX), "the checker " + checker.file())) {
+                throw broken("did not return within " + SECONDS_MAX + " s of processor time");
             }
             return process.exitValue();
         } catch (InterruptedException e) {

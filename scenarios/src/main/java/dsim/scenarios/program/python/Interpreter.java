@@ -5,17 +5,18 @@ import com.google.common.collect.ImmutableList;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -86,7 +87,7 @@ public final class Interpreter {
                     .start();
             try (InputStream answer = process.getInputStream()) {
                 process.getOutputStream().close();
-                return process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS)
+                return ProcessorLimit.awaitExit(process, Duration.ofSeconds(ANSWER_SECONDS), "'" + command + "'")
                         ? new String(answer.readAllBytes(), StandardCharsets.UTF_8)
                         : "";
             } finally {
