@@ -12,11 +12,13 @@ import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.HostClassPath;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.study.Outcomes;
+import dsim.scenarios.study.RunOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,8 +36,8 @@ final class SeedFailures {
     private final ExtensionContext context;
     private final int seeds;
     private final Optional<TestScenario> scenario;
+    private final List<RunOutcome> withoutFailure = new ArrayList<>();
     private int failed;
-    private int vacuous;
     private int skipped;
     private @Nullable First first;
     private String firstVacuous = "";
@@ -56,13 +58,10 @@ final class SeedFailures {
     }
 
     void passed(RunResult result) {
-        if (result.outcome() != Status.VACUOUS) {
-            return;
-        }
-        vacuous++;
-        if (vacuous == 1) {
-            firstVacuous = "seed " + result.scenario().seed() + ": "
-                    + new RunReport(result).document().summary();
+        RunOutcome outcome = RunOutcome.of(result, scenario.orElseThrow().plannedFaults());
+        withoutFailure.add(outcome);
+        if (outcome == RunOutcome.VACUOUS && firstVacuous.isEmpty()) {
+            firstVacuous = "\nseed " + result.scenario().seed() + ": " + TestScenario.lack(result);
         }
     }
 
@@ -84,8 +83,21 @@ final class SeedFailures {
                             + "\nreplay: " + replay(failure.seed())
                             + scenario.map(each -> writeFiles(each, failure)).orElse(""),
                     failure.thrown());
-        } else if (vacuous + skipped == seeds) {
-            throw new AssertionError("vacuous: no run tested all that the scenario asks for; " + firstVacuous);
+        }
+        scenario.map(TestScenario::scenario).ifPresent(this::requireEvidence);
+    }
+
+    private void requireEvidence(Scenario tested) {
+        Outcomes outcomes = Outcomes.of(withoutFailure.stream());
+        String count = (outcomes.passed() + " of " + Numbers.counted(outcomes.counted(), "run")
+                        + " tested every check; at least half must. " + outcomes.leftOutSentence())
+                .strip();
+        if (outcomes.verdict(Outcomes.Demand.ofSample(tested)) == Status.VACUOUS) {
+            throw new AssertionError(
+                    "vacuous: " + (outcomes.counted() == 0 ? outcomes.leftOutSentence() : count + firstVacuous));
+        } else if (outcomes.passed() < withoutFailure.size()) {
+            context.publishReportEntry("evidence", count);
+            System.out.println(name("#") + ": " + count); // Maven does not show report entries
         }
     }
 

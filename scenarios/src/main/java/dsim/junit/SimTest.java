@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Methods such as {@code @BeforeEach} run once for all seeds, so they cannot have these parameters. A failed assumption skips its
  * seed; if it skips all, the test is aborted. {@code @Timeout} applies to all seeds together.
  *
- * <p>A {@linkplain dsim.document.Status#VACUOUS vacuous} run fails the test. With random faults, the test fails only if all runs are
- * vacuous.
+ * <p>A {@linkplain dsim.document.Status#VACUOUS vacuous} run fails the test. With random faults, it is enough that half of the
+ * runs pass, and the test prints their number. Runs in which all random faults missed are left out of this count.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

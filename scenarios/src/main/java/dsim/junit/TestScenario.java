@@ -1,5 +1,6 @@
 package dsim.junit;
 
+import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.Overrides;
@@ -76,7 +77,11 @@ record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, b
                 throw new RunStoppedException("the test was interrupted");
             }
         };
-        return ScenarioRun.of(withSeed(seed, interruption), interruption);
+        return ScenarioRun.of(withSeed(seed, interruption), plannedFaults(), interruption);
+    }
+
+    int plannedFaults() {
+        return scenario.faults().entries().size();
     }
 
     /** The scenario that a seed runs. The listeners may stop a run that is needed for that. */
@@ -113,7 +118,16 @@ record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, b
                     result.thrown().orElse(null));
         } else if (result.outcome() == Status.VACUOUS && scenario.chaos().isEmpty()) {
             throw new AssertionError(
-                    "vacuous: " + new RunReport(result).document().summary());
+                    "vacuous: " + lack(result));
         }
+    }
+
+    /** Says why a run is vacuous, and what to do. */
+    static String lack(RunResult result) {
+        return new RunReport(result).document().summary()
+                + result.verdicts().stream()
+                        .filter(Verdict::isVacuous)
+                        .map(verdict -> "\n" + verdict.name() + ": " + RunReport.explanation(verdict))
+                        .collect(Collectors.joining());
     }
 }

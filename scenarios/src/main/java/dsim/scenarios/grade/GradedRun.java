@@ -50,7 +50,7 @@ public record GradedRun(RunSummary summary) {
             "(?:\\w+ )?(?:leader-agreed|at-most-one-leader|two-leaders|mutual-exclusion|linearizable)\\b");
 
     static GradedRun of(RunResult result, Evidence evidence, ImmutableMap<Note, String> incidents, List<Duty> duties) {
-        RunSummary run = RunSummary.of(result);
+        RunSummary run = RunSummary.of(result, result.ledger().lines().size());
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(run.warnings());
         incidents.forEach((note, text) -> warnings.add(note.prefix() + text));
         duties.forEach(duty -> warnings.add(Note.DUTY.prefix() + duty.line()));

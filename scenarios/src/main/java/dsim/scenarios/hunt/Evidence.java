@@ -1,16 +1,17 @@
 package dsim.scenarios.hunt;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
-import dsim.document.Status;
+import dsim.check.Verdict;
 import dsim.fault.FaultReport;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.study.RunOutcome;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
 import java.util.HashMap;
@@ -22,10 +23,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a run without a failure has shown. A pass needs evidence in every seed.
+ * The reason why a run is vacuous, and how its programs ended. A comparison of the endings of many runs finds programs that hang.
  *
- * @param lack why a check or a planned fault has shown nothing; empty if all have
- * @param isCalm whether there were random faults, and none had an effect
+ * @param lack why the run is {@linkplain RunOutcome#VACUOUS vacuous}; empty if it has another outcome
+ * @param isCalm whether the run is {@linkplain RunOutcome#LEFT_OUT left out}
  * @param endings those of the programs by their nodes, except after an error, a crash or a pause
  */
 public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending> endings) implements Serializable {
@@ -90,24 +91,31 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
     }
 
     /**
-     * The evidence of a run. A random fault may leave a planned one nothing to do, so that is no lack.
+     * The evidence of a run.
      *
      * @param planned how many of its faults were not drawn
      */
     public static Evidence of(RunResult result, int planned, Endings endings) {
-        ImmutableList<FaultReport.Line> faults = result.ledger().lines();
-        Stream<String> untested = result.verdicts().stream()
-                .filter(verdict -> verdict.evaluated() == 0)
-                .map(verdict -> "'" + verdict.name() + "' was not tested: " + verdict.explanation());
-        Stream<String> idle = faults.stream()
-                .filter(fault -> fault.isIdle() && faults.size() == planned)
-                .map(fault -> "the fault '" + fault.entry().text() + "' had no effect");
+        RunOutcome outcome = RunOutcome.of(result, planned);
         return new Evidence(
-                result.outcome() == Status.FAIL
-                        ? ""
-                        : Stream.concat(untested, idle).findFirst().orElse(""),
-                result.ledger().isIdleFrom(planned),
+                outcome == RunOutcome.VACUOUS ? lack(result) : "",
+                outcome == RunOutcome.LEFT_OUT,
                 endings.at(result.virtualNanos()));
+    }
+
+    private static String lack(RunResult vacuous) {
+        Stream<String> untested = vacuous.verdicts().stream()
+                .filter(Verdict::isVacuous)
+                .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunReport.explanation(verdict));
+        Stream<String> idle = vacuous.ledger().lines().stream()
+                .filter(FaultReport.Line::isIdle)
+                .map(fault -> "the fault '" + fault.entry().text() + "' had no effect");
+        return Stream.concat(untested, idle).findFirst().orElse("a watch rule matched no line");
+    }
+
+    /** The outcome of the run, or vacuous if it has not failed but the endings of other runs show that a program hangs. */
+    public RunOutcome unlessHung(RunOutcome outcome, ImmutableSetMultimap<String, Ending> ending) {
+        return outcome != RunOutcome.FAIL && doubt(ending).isPresent() ? RunOutcome.VACUOUS : outcome;
     }
 
     /** The endings of each node in some runs. */

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dsim.check.ClientRequest;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.study.Outcomes;
 import java.util.Optional;
 
 /**
@@ -24,7 +25,6 @@ public record Hunt(
      * What was found.
      *
      * @param runs how many seeds were run, from the first on
-     * @param vacuous how many runs had no failure, but a fault without an effect or a check with nothing to judge
      * @param failures by the index of the seed, from 0
      * @param requests the client requests of all runs, by their outcomes
      * @param open why runs without a failure have not passed, by the index of the seed
@@ -34,7 +34,7 @@ public record Hunt(
     public record Result(
             Hunt hunt,
             long runs,
-            long vacuous,
+            Outcomes outcomes,
             ImmutableSortedMap<Long, Failure> failures,
             ImmutableMap<ClientRequest.Outcome, Long> requests,
             ImmutableSortedMap<Long, String> open,

@@ -9,11 +9,11 @@ import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
-import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Proportion;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.study.Outcomes;
 import dsim.scenarios.study.SeedList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +27,7 @@ public final class HuntReport {
     private static final double PERCENT = 100;
 
     private final Hunt.Result result;
+    private final Outcomes outcomes;
     private final ImmutableList<String> doubts;
     private final ImmutableList<String> switches;
 
@@ -40,6 +41,7 @@ public final class HuntReport {
         this.switches = switches;
         this.doubts = doubts;
         this.result = result;
+        this.outcomes = result.outcomes();
     }
 
     /**
@@ -57,7 +59,8 @@ public final class HuntReport {
                         new Facts.Fact("scenario", "", result.hunt().scenario().name()),
                         new Facts.Fact("seeds", "", result.runs()),
                         new Facts.Fact("failed", "", result.failures().size()),
-                        new Facts.Fact("vacuous", "", result.vacuous()),
+                        new Facts.Fact("vacuous", "", outcomes.vacuous() + outcomes.leftOut()),
+                        new Facts.Fact("leftOut", "", outcomes.leftOut()),
                         new Facts.Fact("open", "", result.open().size()))));
         if (result.requests().values().stream().anyMatch(count -> count > 0)) {
             all.add(new Facts(
@@ -81,13 +84,8 @@ public final class HuntReport {
         if (!warnings.isEmpty()) {
             all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
         }
-        if (result.vacuous() > result.open().size()) {
-            all.add(new Paragraphs(
-                    "notes",
-                    "Notes",
-                    ImmutableList.of(
-                            Numbers.counted(result.vacuous() - result.open().size(), "run")
-                                    + " passed, but a planned fault or all random ones had no effect")));
+        if (outcomes.leftOut() > 0) {
+            all.add(new Paragraphs("notes", "Notes", ImmutableList.of(outcomes.leftOutSentence())));
         }
         all.add(Answer.of(
                         result.runs() == 1 && !isInterrupted
@@ -98,7 +96,7 @@ public final class HuntReport {
                         Iterables.filter(all.build(), each -> !each.key().equals("warnings")), Section.class)));
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
-                !result.failures().isEmpty() ? Status.FAIL : result.open().isEmpty() ? Status.PASS : Status.VACUOUS,
+                outcomes.verdict(Outcomes.Demand.EVERY_RUN),
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
                 all.addAll(failure).build());
     }
@@ -114,13 +112,18 @@ public final class HuntReport {
         }
         String seeds = Numbers.counted(result.runs(), "seed")
                 + (isInterrupted ? ": " : " (" + SeedList.range(result.hunt().firstSeed(), result.runs()) + "): ");
-        Proportion rate = new Proportion(failed, result.runs());
-        int open = result.open().size();
-        if (failed == 0 && open == 0) {
-            return seeds + "all passed, failure rate below " + percent(rate.upperBound()) + " % (95 %)";
+        if (outcomes.counted() == 0) {
+            return seeds + "no random fault had an effect";
         }
-        String passed = seeds + Numbers.grouped(result.runs() - failed - open) + " passed, "
-                + (open > 0 ? Numbers.grouped(open) + " open, " : "") + Numbers.grouped(failed) + " failed";
+        seeds += outcomes.leftOut() == 0 ? "" : Numbers.grouped(outcomes.leftOut()) + " left out, ";
+        Proportion rate = new Proportion(failed, outcomes.counted());
+        if (outcomes.passed() == outcomes.counted()) {
+            return seeds + (outcomes.leftOut() == 0 ? "all" : "all others") + " passed, failure rate below "
+                    + percent(rate.upperBound()) + " % (95 %)";
+        }
+        String passed = seeds + Numbers.grouped(outcomes.passed()) + " passed, "
+                + (outcomes.vacuous() > 0 ? Numbers.grouped(outcomes.vacuous()) + " vacuous, " : "")
+                + Numbers.grouped(failed) + " failed";
         if (failed == 0) {
             return passed;
         }
@@ -131,11 +134,11 @@ public final class HuntReport {
         return passed + interval + ", first: seed " + result.firstFailing().orElseThrow();
     }
 
-    /** Why the first open seed is open, as a sentence; empty if there is none. */
+    /** Why the first vacuous seed is vacuous, as a sentence; empty if there is none. */
     private String firstOpen() {
         return result.open().entrySet().stream()
                 .findFirst()
-                .map(open -> "Seed " + result.hunt().seed(open.getKey()) + " is open: " + open.getValue() + ".")
+                .map(open -> "Seed " + result.hunt().seed(open.getKey()) + " is vacuous: " + open.getValue() + ".")
                 .orElse("");
     }
 

@@ -7,12 +7,13 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.check.ClientRequest;
-import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.study.Outcomes;
 import dsim.scenarios.study.RunExecutor;
+import dsim.scenarios.study.RunOutcome;
 import dsim.scenarios.study.RunWarnings;
 import dsim.scenarios.study.WorkerPool;
 import dsim.trace.TraceSink;
@@ -39,7 +40,7 @@ public final class SeedSearch {
      * @param aim the {@linkplain Aim#times times} of its random faults
      */
     private record Run(
-            Status outcome,
+            RunOutcome outcome,
             ImmutableList<Failure> failed,
             ImmutableLongArray requests,
             Evidence evidence,
@@ -55,16 +56,17 @@ public final class SeedSearch {
         public Optional<Run> run(Scenario scenario, TraceSink events) {
             ImmutableLongArray aim = isAimed ? Aim.times(scenario, events) : ImmutableLongArray.of();
             Evidence.Endings endings = new Evidence.Endings();
+            int planned = scenario.faults().entries().size();
             RunResult ended = scenario.hasPrograms()
-                    ? ScenarioRun.evaluate(Aim.at(scenario, aim), events, endings)
+                    ? ScenarioRun.evaluate(Aim.at(scenario, aim), planned, events, endings)
                     : ScenarioRun.evaluate(scenario, events);
             return RunExecutor.complete(ended)
                     .map(result -> new Run(
-                            result.outcome(),
+                            RunOutcome.of(result, planned),
                             Failure.of(result).stream().collect(ImmutableList.toImmutableList()),
                             ImmutableLongArray.copyOf(
                                     Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
-                            Evidence.of(result, scenario.faults().entries().size(), endings),
+                            Evidence.of(result, planned, endings),
                             result.warnings(),
                             result.digest(),
                             aim));
@@ -141,28 +143,25 @@ public final class SeedSearch {
     public synchronized Hunt.Result result() {
         long end = isFound() ? failures.firstKey() + 1 : hunt.seeds();
         SortedMap<Long, Run> counted = runs.headMap(end);
+        ImmutableSetMultimap<String, Evidence.Ending> ending =
+                Evidence.ending(counted.values().stream().map(Run::evidence));
         return new Hunt.Result(
                 hunt,
                 counted.size(),
-                counted.values().stream()
-                        .filter(run -> run.outcome() == Status.VACUOUS
-                                || run.outcome() == Status.PASS
-                                        && run.evidence().isCalm())
-                        .count(),
+                Outcomes.of(counted.values().stream().map(run -> run.evidence().unlessHung(run.outcome(), ending))),
                 ImmutableSortedMap.copyOf(failures.headMap(end)),
                 Maps.toMap(
                         List.of(ClientRequest.Outcome.values()),
                         outcome -> counted.values().stream()
                                 .mapToLong(run -> run.requests().get(outcome.ordinal()))
                                 .sum()),
-                open(counted),
+                open(counted, ending),
                 RunWarnings.of(counted.values().stream().map(Run::warnings)),
                 samples(counted));
     }
 
-    private static ImmutableSortedMap<Long, String> open(SortedMap<Long, Run> counted) {
-        ImmutableSetMultimap<String, Evidence.Ending> ending =
-                Evidence.ending(counted.values().stream().map(Run::evidence));
+    private static ImmutableSortedMap<Long, String> open(
+            SortedMap<Long, Run> counted, ImmutableSetMultimap<String, Evidence.Ending> ending) {
         ImmutableSortedMap.Builder<Long, String> open = ImmutableSortedMap.naturalOrder();
         counted.forEach((index, run) -> run.evidence()
                 .doubt(ending)

@@ -32,6 +32,7 @@ import java.util.function.Predicate;
  * @param vacuous the expectations that had too little to judge
  * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
  * @param warnings those about programs and about checks that saw no fact
+ * @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
  */
 public record RunSummary(
         Seed seed,
@@ -42,7 +43,8 @@ public record RunSummary(
         ImmutableList<Failure> failed,
         ImmutableList<Failure> vacuous,
         ImmutableSortedMap<String, Double> metrics,
-        ImmutableList<String> warnings)
+        ImmutableList<String> warnings,
+        boolean haveRandomFaultsMissed)
         implements Serializable {
 
     /**
@@ -53,7 +55,8 @@ public record RunSummary(
      */
     public record Failure(String check, String says) implements Serializable {}
 
-    public static RunSummary of(RunResult result) {
+    /** Summarizes a run; see {@link RunOutcome#of(RunResult, int)} for {@code plannedFaults}. */
+    public static RunSummary of(RunResult result, int plannedFaults) {
         ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
         result.metrics().forEach((name, measured) -> put(metrics, name, measured));
         return new RunSummary(
@@ -65,7 +68,12 @@ public record RunSummary(
                 select(result, verdict -> !verdict.holds()),
                 select(result, Verdict::isVacuous),
                 metrics.buildOrThrow(),
-                result.warnings());
+                result.warnings(),
+                result.ledger().isIdleFrom(plannedFaults));
+    }
+
+    public RunOutcome countsAs() {
+        return RunOutcome.of(outcome, haveRandomFaultsMissed);
     }
 
     private static ImmutableList<Failure> select(RunResult result, Predicate<Verdict> which) {
@@ -76,7 +84,7 @@ public record RunSummary(
     }
 
     public RunSummary withWarnings(ImmutableList<String> others) {
-        return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, vacuous, metrics, others);
+        return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, vacuous, metrics, others, haveRandomFaultsMissed);
     }
 
     /** Why the first vacuous check has no verdict, if there is one. */
@@ -115,6 +123,7 @@ public record RunSummary(
                 .putAll(vacuous.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("vacuous", json(vacuous)))
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
+                .putAll(haveRandomFaultsMissed ? ImmutableMap.of("randomFaultsMissed", true) : ImmutableMap.of())
                 .buildOrThrow();
     }
 
@@ -147,7 +156,8 @@ public record RunSummary(
                     metrics.buildOrThrow(),
                     json.get("warnings") instanceof List<?> warnings
                             ? warnings.stream().map(String.class::cast).collect(ImmutableList.toImmutableList())
-                            : ImmutableList.of());
+                            : ImmutableList.of(),
+                    json.get("randomFaultsMissed") instanceof Boolean missed && missed);
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());
         }

@@ -12,6 +12,7 @@ import dsim.document.Table;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.study.SweepReport.Run;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,11 +45,12 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
         return sections;
     }
 
-    /** The first run that did not pass. */
+    /** The first failed run, or else the first vacuous one. */
     Table first(List<Run> runs) {
         return each(
                 runs.stream()
                         .filter(run -> run.summary().outcome() != Status.PASS)
+                        .sorted(Comparator.comparing(run -> run.summary().countsAs()))
                         .limit(1)
                         .toList(),
                 "The first run that did not pass");
@@ -56,13 +58,16 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
 
     /** How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0. */
     String untested(List<Run> runs) {
-        List<Run> lacking = runs.stream()
+        List<Run> counted = runs.stream()
+                .filter(run -> run.summary().countsAs() != RunOutcome.LEFT_OUT)
+                .toList();
+        List<Run> lacking = counted.stream()
                 .filter(run -> run.summary().untested().isPresent())
                 .toList();
         return lacking.stream()
                 .findFirst()
-                .map(run -> "In " + Numbers.grouped(lacking.size()) + " of " + Numbers.counted(runs.size(), "run")
-                        + ", a check has no verdict. With seed " + seed(run)
+                .map(run -> "In " + Numbers.grouped(lacking.size()) + " of " + Numbers.counted(counted.size(), "run")
+                        + ", a check is vacuous. With seed " + seed(run)
                         + (valuesHeading().isEmpty()
                                 ? ""
                                 : " at " + run.at().point().label()) + ", "
@@ -119,6 +124,9 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
     }
 
     private String reason(RunSummary run) {
+        if (run.countsAs() == RunOutcome.LEFT_OUT) {
+            return "no random fault had an effect";
+        }
         return run.outcome() == Status.VACUOUS
                 ? run.untested()
                         .orElseGet(() ->

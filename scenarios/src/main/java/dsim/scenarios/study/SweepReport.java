@@ -93,6 +93,10 @@ public final class SweepReport {
                     point, runs, ImmutableSortedMap.copyOf(Maps.filterValues(values, column -> column.length > 0)));
         }
 
+        Outcomes outcomes() {
+            return Outcomes.of(runs.stream().map(RunSummary::countsAs));
+        }
+
         long count(Status outcome) {
             return runs.stream().filter(run -> run.outcome() == outcome).count();
         }
@@ -206,7 +210,7 @@ public final class SweepReport {
                 .numbers(
                         "",
                         "passed",
-                        point -> point.count(Status.PASS) + "/" + point.runs().size());
+                        point -> point.count(Status.PASS) + "/" + point.outcomes().counted());
         shown.stream()
                 .limit(BRIEF_METRICS_MAX)
                 .forEach(metric -> means.with(
@@ -215,12 +219,30 @@ public final class SweepReport {
         SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
                         trend(shown.get(0)),
+                        untestedPoint(),
                         failures.untested(runs()),
+                        result.outcomes().leftOutSentence(),
                         SweepNotes.missing(
                                 points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
                         result.plan().seeds().hint())
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS ? answer : answer.showing(failures.first(runs()));
+    }
+
+    /** Names the first point at which random faults have left too few runs with evidence; empty if there is none. */
+    private String untestedPoint() {
+        return result.firstPointWith(Status.VACUOUS).stream()
+                .filter(index -> result.demandAt(index) == Outcomes.Demand.HALF_OF_THE_RUNS)
+                .filter(index -> result.outcomes().counted() > 0)
+                .mapToObj(points::get)
+                .map(at -> (points.size() == 1 ? "The sweep" : "The point " + at.point().label()) + " is vacuous: "
+                        + (at.outcomes().counted() == 0
+                                ? "no random fault had an effect there."
+                                : Numbers.grouped(at.outcomes().passed()) + " of "
+                                        + Numbers.counted(at.outcomes().counted(), "run")
+                                        + " tested every check, but at least half must."))
+                .findFirst()
+                .orElse("");
     }
 
     private String trend(String metric) {
@@ -251,9 +273,10 @@ public final class SweepReport {
     }
 
     private String summary() {
-        return Numbers.grouped(result.count(Status.PASS)) + " of " + Numbers.grouped(result.count())
-                + " runs passed, " + Numbers.grouped(result.count(Status.FAIL)) + " failed, "
-                + Numbers.grouped(result.count(Status.VACUOUS)) + " vacuous"
+        Outcomes all = result.outcomes();
+        return Numbers.grouped(all.passed()) + " of " + Numbers.grouped(all.counted()) + " runs passed, "
+                + Numbers.grouped(all.failed()) + " failed, " + Numbers.grouped(all.vacuous()) + " vacuous"
+                + (all.leftOut() == 0 ? "" : "; " + Numbers.grouped(all.leftOut()) + " left out")
                 + (result.isComplete() ? "" : "; interrupted before the end");
     }
 
@@ -266,6 +289,7 @@ public final class SweepReport {
         facts.add(new Fact("passed", "", result.count(Status.PASS)));
         facts.add(new Fact("failed", "", result.count(Status.FAIL)));
         facts.add(new Fact("vacuous", "", result.count(Status.VACUOUS)));
+        facts.add(new Fact("leftOut", "", result.outcomes().leftOut()));
         if (!scenario.question().isEmpty()) {
             facts.add(Facts.fact("question", scenario.question()));
         }
@@ -300,6 +324,9 @@ public final class SweepReport {
                         "vacuous",
                         result.count(Status.VACUOUS) > 0 ? "vacuous" : "",
                         point -> point.count(Status.VACUOUS));
+        if (result.outcomes().leftOut() > 0) {
+            table.numbers("leftOut", "of these, left out", point -> point.outcomes().leftOut());
+        }
         shown.forEach(metric -> table.with(
                 Column.numbers(metric, metric, unit(metric)),
                 point -> point.mean(metric).map(MeanInterval::estimate)));

@@ -2,6 +2,10 @@ package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.Status;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The result of a sweep. It depends only on the plan, unless the sweep was interrupted.
@@ -25,11 +29,30 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
         return runs.stream().mapToLong(ImmutableList::size).sum();
     }
 
-    /** Failed if any run failed; otherwise vacuous if any run was vacuous, with random faults if all were. */
+    /** The worst verdict of any point. */
     public Status outcome() {
-        boolean isRandom = plan.points().stream()
-                .anyMatch(point -> point.scenario().chaos().isPresent());
-        long most = isRandom ? Math.max(0, count() - 1) : 0;
-        return count(Status.FAIL) > 0 ? Status.FAIL : count(Status.VACUOUS) > most ? Status.VACUOUS : Status.PASS;
+        return Stream.of(Status.FAIL, Status.VACUOUS)
+                .filter(verdict -> firstPointWith(verdict).isPresent())
+                .findFirst()
+                .orElse(Status.PASS);
+    }
+
+    /** The index of the first point with a verdict. A point that an interrupted sweep has not reached has none. */
+    OptionalInt firstPointWith(Status verdict) {
+        return IntStream.range(0, runs.size())
+                .filter(point -> !runs.get(point).isEmpty() && outcomesAt(point).verdict(demandAt(point)) == verdict)
+                .findFirst();
+    }
+
+    Outcomes.Demand demandAt(int point) {
+        return Outcomes.Demand.ofSample(plan.points().get(point).scenario());
+    }
+
+    Outcomes outcomesAt(int point) {
+        return Outcomes.of(runs.get(point).stream().map(RunSummary::countsAs));
+    }
+
+    Outcomes outcomes() {
+        return Outcomes.of(runs.stream().flatMap(List::stream).map(RunSummary::countsAs));
     }
 }
