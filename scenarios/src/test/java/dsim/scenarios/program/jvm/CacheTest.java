@@ -72,6 +72,21 @@ class CacheTest {
     }
 
     @Test
+    void removesAbandonedDraftsButNotOneThatMayBeInUse() throws IOException {
+        Path interrupted = Files.createDirectory(root.resolve("draft-entry+1"));
+        Path inUse = Files.createDirectory(root.resolve("draft-other+1"));
+        Path old = Files.createDirectory(root.resolve("draft-third+1"));
+        Files.setLastModifiedTime(
+                old, FileTime.from(Files.getLastModifiedTime(old).toInstant().minusSeconds(86_400)));
+
+        new Cache(root).get("entry", draft -> {});
+
+        assertEquals(
+                List.of(false, true, false),
+                List.of(Files.exists(interrupted), Files.exists(inUse), Files.exists(old)));
+    }
+
+    @Test
     void removesWhatHasNotBeenUsedForAMonth() throws IOException {
         Cache cache = new Cache(root);
         Path old = Files.setLastModifiedTime(cache.get("old", draft -> {}), FileTime.fromMillis(0));
