@@ -1,6 +1,7 @@
 package dsim.scenarios.program.jvm;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.program.DebugPortException;
 import dsim.scenarios.program.Debugger;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 final class DebugAgent {
 
     private static final Pattern LISTENING = Pattern.compile("Listening for transport \\S+ at address: ([0-9]+)\\n");
+    private static final Pattern BIND_FAILED = Pattern.compile("bind failed: (.+)");
 
     private DebugAgent() {}
 
@@ -27,6 +29,11 @@ final class DebugAgent {
                 return;
             }
             Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(20));
+        }
+        Matcher failure = BIND_FAILED.matcher(process.log());
+        if (failure.find()) {
+            process.kill(true);
+            throw new DebugPortException(debugger, failure.group(1));
         }
     }
 }
