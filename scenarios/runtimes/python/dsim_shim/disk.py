@@ -19,6 +19,9 @@ WRITABLE_DEVICES = ("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/
 
 _DEVICES = ("/dev/", "/proc/", "/sys/")
 
+_RESOLVER_FILES = ("/etc/hosts", "/etc/resolv.conf")
+"""Since edition 5, dsim writes these files for each disk, with the host names of the scenario."""
+
 Inode = tuple[int, int]
 
 cwd = ""
@@ -34,6 +37,8 @@ def mount(directory: str, working_directory: str, *, shared: bool) -> None:
     """On a node's own disk the working directory has a view of its own: writing there does not expand its parents."""
     global cwd, top, is_shared
     cwd, top, is_shared = working_directory, directory, shared
+    if "etc" in listdir(directory):
+        _views.update({path + os.sep: directory + path for path in _RESOLVER_FILES})
     for real in (os.sep,) if is_shared else (cwd, os.sep):
         view = _views[os.path.join(real, "")] = os.path.join(directory, "root" if real == os.sep else "work")
         with contextlib.suppress(FileExistsError):

@@ -3,6 +3,7 @@ package dsim.node;
 import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.ENTRY;
 
+import java.io.IOException;
 import java.net.URL;
 import java.security.CodeSource;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ public final class Refusals {
     /** How the message begins with which a native library fails to load. */
     public static final String NOT_LOADED = "the simulator does not load the native library ";
 
+    /** How the message begins with which a process fails to start. */
+    public static final String NOT_STARTED = "the simulator does not start the process ";
+
     private Refusals() {}
 
     /** The body of a native method that is neither simulated nor known to be harmless. */
@@ -24,9 +28,17 @@ public final class Refusals {
         return Reports.unsupported(name);
     }
 
-    @Hook(at = ENTRY, of = "java/lang/ProcessImpl.start")
+    @Hook(at = ENTRY, of = "java/lang/ProcessImpl.start", lastEdition = 4)
     public static void process() {
         throw Reports.unsupported("starting a process");
+    }
+
+    /** Fails as if the command were missing, because a library that probes the machine usually has a fallback. */
+    @Hook(at = ENTRY, of = "java/lang/ProcessImpl.start", firstEdition = 5)
+    public static void failToStart(String[] words) throws IOException {
+        String command = "'" + String.join(" ", words) + "'";
+        Reports.warn("process " + words[0], "the process " + command + " is not started in the simulator");
+        throw new IOException(NOT_STARTED + command);
     }
 
     @Hook(

@@ -156,7 +156,15 @@ public final class Disk {
                 || path.startsWith("/sys");
     }
 
+    /** Whether dsim has written the file for this node, with the host names of the scenario. */
+    private static boolean isResolverFile(String path) {
+        return Edition.isAtLeast(5) && (path.equals("/etc/hosts") || path.equals("/etc/resolv.conf"));
+    }
+
     private Path viewOf(Path absolute) {
+        if (isResolverFile(absolute.toString())) {
+            return Path.of(top.toString(), absolute.toString());
+        }
         return !isShared && absolute.startsWith(cwd)
                 ? top.resolve("work").resolve(cwd.relativize(absolute))
                 : top.resolve("root" + absolute);

@@ -1,12 +1,13 @@
 package dsim.node.start;
 
 import static dsim.node.Hook.Place.ARGUMENT;
+import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.RESULT;
 
 import dsim.node.Hook;
 import dsim.node.disk.Disk;
 
-/** Hides the runtime from a security manager of the program. Release 24 has removed these. */
+/** Lets a security manager of the program work, and hides the runtime from it. Release 24 has removed security managers. */
 public final class Permissions {
 
     private Permissions() {}
@@ -26,5 +27,16 @@ public final class Permissions {
             firstEdition = 4)
     public static boolean isManaged(boolean isAllowed) {
         return isAllowed && !Disk.isInside();
+    }
+
+    /** A permission for a range of ports is compared with the ephemeral ports, which on a node are the same as on Linux. */
+    @Hook(at = BODY, of = "sun/net/PortConfig.getLower0", until = 23, firstEdition = 5)
+    public static int firstEphemeralPort() {
+        return 32_768;
+    }
+
+    @Hook(at = BODY, of = "sun/net/PortConfig.getUpper0", until = 23, firstEdition = 5)
+    public static int lastEphemeralPort() {
+        return 60_999;
     }
 }

@@ -7,6 +7,7 @@ import dsim.node.Memory;
 import dsim.node.Refusals;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +42,18 @@ public final class Uncaught {
     }
 
     private static @Nullable String limitBehind(Throwable error) {
-        if (error instanceof UnsatisfiedLinkError
-                && String.valueOf(error.getMessage()).startsWith(Refusals.NOT_LOADED)) {
-            return "the native library " + String.valueOf(error.getMessage()).substring(Refusals.NOT_LOADED.length());
+        if (error instanceof UnsatisfiedLinkError) {
+            return refused(error, Refusals.NOT_LOADED, "the native library ");
+        } else if (error.getClass() == IOException.class) {
+            return refused(error, Refusals.NOT_STARTED, "starting the process ");
         }
         return error instanceof ClassNotFoundException ? hiddenModule(String.valueOf(error.getMessage())) : null;
+    }
+
+    /** Names the library or command that follows the prefix in the error's message; null for any other message. */
+    private static @Nullable String refused(Throwable error, String prefix, String kind) {
+        String message = String.valueOf(error.getMessage());
+        return message.startsWith(prefix) ? kind + message.substring(prefix.length()) : null;
     }
 
     private static @Nullable String hiddenModule(String className) {

@@ -220,7 +220,6 @@ class JavaProgramsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            new ProcessBuilder("true").start();                                  | starting a process
             new javax.swing.JFrame();                                            | a graphical user interface
             javax.net.ssl.SSLServerSocketFactory.getDefault().createServerSocket(0); | TLS
             java.nio.channels.SocketChannel.open(StandardProtocolFamily.UNIX);   | a Unix socket

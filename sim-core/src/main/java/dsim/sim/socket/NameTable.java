@@ -1,6 +1,7 @@
 package dsim.sim.socket;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.random.Mix;
 import java.util.LinkedHashMap;
@@ -42,6 +43,10 @@ final class NameTable {
 
     Optional<String> resolve(String name) {
         return Ipv4.isAddress(name) ? Optional.of(name) : Optional.ofNullable(addresses.get(Ascii.toLowerCase(name)));
+    }
+
+    ImmutableMap<String, String> addresses() {
+        return ImmutableMap.copyOf(addresses);
     }
 
     /** The first node that has an address. */
