@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Requests over connections: each of N clients has a connection to the same server, and sends its next request when the answer
- * arrives. All messages are encoded to bytes and decoded. Latency is 1 ms + exponential with mean 9 ms.
+ * arrives. Messages are either encoded and decoded, or passed as objects. Latency is 1 ms + exponential with mean 9 ms.
  */
 final class Streams {
 
@@ -33,11 +33,19 @@ final class Streams {
 
     private Streams() {}
 
-    static Workload.Execution start(Engine engine, int size) {
+    static Workload.Execution encoded(Engine engine, int size) {
+        return start(engine, size, Encoding.ALWAYS);
+    }
+
+    static Workload.Execution unencoded(Engine engine, int size) {
+        return start(engine, size, Encoding.WHERE_TRANSPORTS_DIFFER);
+    }
+
+    private static Workload.Execution start(Engine engine, int size, Encoding encoding) {
         Steps.Counter delivered = new Steps.Counter();
         return new Steps(
                 delivered,
-                engine == Engine.BASELINE ? baseline(size, delivered) : ours(engine, size, delivered),
+                engine == Engine.BASELINE ? baseline(size, encoding, delivered) : ours(engine, size, encoding, delivered),
                 STEPS * (MIN_NANOS + MEAN_NANOS) / size,
                 0);
     }
@@ -48,9 +56,9 @@ final class Streams {
                 : new Message.Request(((Message.Answer) message).number() + 1, TEXT);
     }
 
-    private static LongConsumer ours(Engine engine, int size, Steps.Counter delivered) {
+    private static LongConsumer ours(Engine engine, int size, Encoding encoding, Steps.Counter delivered) {
         Worlds.World world = Worlds.ofSize(size + 1, MIN_NANOS, MEAN_NANOS, 0);
-        world.plan().encoding(Encoding.ALWAYS);
+        world.plan().encoding(encoding);
         Address server = world.addresses()[size];
         return world.run(
                 engine,
@@ -75,16 +83,17 @@ final class Streams {
         }
     }
 
-    private static LongConsumer baseline(int size, Steps.Counter delivered) {
+    private static LongConsumer baseline(int size, Encoding encoding, Steps.Counter delivered) {
         Baseline world = new Baseline(MIN_NANOS, MEAN_NANOS, 0);
         Baseline.Node server = new ByHand(world, delivered);
         for (int i = 0; i < size; i++) {
-            world.send(new ByHand(world, delivered), server, ByHand.encoded(new Message.Request(0, TEXT)));
+            Message first = new Message.Request(0, TEXT);
+            world.send(new ByHand(world, delivered), server, encoding == Encoding.ALWAYS ? ByHand.encoded(first) : first);
         }
         return world::runUntil;
     }
 
-    /** Frames with a length, as one writes them with a {@link ByteBuffer}. */
+    /** A node of the baseline. It answers an object with an object, and a frame with a frame that a {@link ByteBuffer} writes. */
     private record ByHand(Baseline world, Steps.Counter delivered) implements Baseline.Node {
 
         private static final byte REQUEST = 0;
@@ -113,9 +122,9 @@ final class Streams {
         }
 
         @Override
-        public void onMessage(Baseline.Node from, Object frame) {
+        public void onMessage(Baseline.Node from, Object message) {
             delivered.count++;
-            world.send(this, from, encoded(answer(decoded((byte[]) frame))));
+            world.send(this, from, message instanceof byte[] frame ? encoded(answer(decoded(frame))) : answer((Message) message));
         }
 
         @Override

@@ -20,7 +20,9 @@ public enum Workload {
     TIMERS("period", false, Timers::start, 1_000, 100_000),
 
     /** N clients of one server, each with a connection; messages are encoded to bytes and decoded. */
-    STREAM("delivered message", true, Streams::start, 1_000),
+    STREAM("delivered message", true, Streams::encoded, 1_000),
+    /** The same clients and server, which pass their messages as objects, as the actors of most scenarios do. */
+    STREAM_UNENCODED("delivered message", true, Streams::unencoded, 1_000),
 
     /** 'run' of an election among N nodes whose leader crashes; for N = 10,000, of gossip-ten-thousand. */
     RUN("run", false, CommandCalls::run, 1_024, 10_000),

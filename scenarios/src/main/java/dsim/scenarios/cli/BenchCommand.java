@@ -46,8 +46,8 @@ final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WORKLOAD",
             arity = "0..*",
-            description = "hold, phold, flood, timers, stream, run, sweep, arbitrage, memory or seeds (default: all"
-                    + " these); python-run, python-hunt, python-shrink, python-grade, python-spin or java-hunt.")
+            description = "hold, phold, flood, timers, stream, stream-unencoded, run, sweep, arbitrage, memory or seeds"
+                    + " (default: all these); python-run, python-hunt, python-shrink, python-grade, python-spin or java-hunt.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -228,7 +228,7 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private static String row(String... cells) {
-        return String.format(Locale.ROOT, "%-13s %9s  %-11s %12s %6s %-16s %5s %6s", (Object[]) cells)
+        return String.format(Locale.ROOT, "%-16s %9s  %-11s %12s %6s %-16s %5s %6s", (Object[]) cells)
                 .stripTrailing();
     }
 
