@@ -39,6 +39,12 @@ public record Answer(ImmutableList<String> sentences, ImmutableList<Section> evi
                 ImmutableList.<Section>builder().addAll(evidence).add(more).build());
     }
 
+    /** Returns this answer with its first sentences above the evidence, so that the short form begins with the conclusion. */
+    public Answer leadingWith(int count) {
+        return new Answer(sentences, ImmutableList.of(new Paragraphs("", "", sentences.subList(0, count))))
+                .showing(evidence.toArray(new Section[0]));
+    }
+
     @Override
     public String key() {
         return "";

@@ -54,8 +54,9 @@ public final class BullyTheory {
                     CLOSED_FORMS.best(),
                     new ClosedForm("(2n² + 5n − 6)/6", BullyTheory::coordinatorCrashedMean),
                     CLOSED_FORMS.worst(),
-                    ImmutableSet.of(CRASHED)),
-            Comparison.of(Start.ALL, 1, CLOSED_FORMS.worst(), ALL_NOTICE));
+                    ImmutableSet.of(CRASHED),
+                    "m² + m"),
+            Comparison.of(Start.ALL, 1, CLOSED_FORMS.worst(), ALL_NOTICE).withWorstByLiveNodes("m² + m"));
 
     private BullyTheory() {}
 

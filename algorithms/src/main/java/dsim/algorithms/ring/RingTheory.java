@@ -52,18 +52,18 @@ public final class RingTheory {
     private static final Situation ALL_NOTICE =
             new Situation("highest crashed, all others start", "(n − 1)(2n − 1)", Role.NONE);
 
-    /** Each of n elections carries lists of up to n nodes: more nodes take too much memory. */
+    /** Each of n elections carries lists of up to n nodes: more live nodes take too much memory. */
     private static final int ALL_NOTICE_MAX = 256;
 
     static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
-            Comparison.of(Start.ONE, 1, ONE_CRASHED, CRASHED),
+            Comparison.of(Start.ONE, 1, ONE_CRASHED, CRASHED).withWorstByLiveNodes("2m + 1"),
             Comparison.of(
                     Start.ALL,
                     1,
                     new ClosedForm(
                             ALL_NOTICE.formula(),
                             n -> elections(n - 1, n - 1, 1).total().all()),
-                    ALL_NOTICE));
+                    ALL_NOTICE).withWorstByLiveNodes("m(2m + 1)"));
 
     private RingTheory() {}
 
@@ -73,7 +73,7 @@ public final class RingTheory {
         for (int i : ElectionTrial.below(n, starters)) {
             trials.add(ElectionTrial.started(CRASHED, "ring", n, i, true, elections(1, n - 1, 1)));
         }
-        if (n <= ALL_NOTICE_MAX) {
+        if (n - 1 <= ALL_NOTICE_MAX) {
             trials.add(ElectionTrial.started(ALL_NOTICE, "ring", n, 0, true, elections(n - 1, n - 1, 1)));
         }
         return trials.build();

@@ -12,6 +12,7 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -61,8 +62,19 @@ public final class TextPrinter {
         } else {
             document.sections().forEach(this::section);
         }
-        section(new Paragraphs("", "", answer.sentences()));
+        section(new Paragraphs("", "", isBrief ? sentencesBelowEvidence(answer) : answer.sentences()));
         return text.gap() + ending(document);
+    }
+
+    /** The sentences that the evidence has not shown already. See {@link Answer#leadingWith}. */
+    private static ImmutableList<String> sentencesBelowEvidence(Answer answer) {
+        List<String> sentences = new ArrayList<>(answer.sentences());
+        for (Section section : answer.evidence()) {
+            if (section instanceof Paragraphs shown) {
+                sentences.removeAll(shown.paragraphs());
+            }
+        }
+        return ImmutableList.copyOf(sentences);
     }
 
     /** The verdict and the commands. */

@@ -107,7 +107,20 @@ class AlphaCommandTest {
               claim for top-half    4.8   2 to 3
               top-half             8.40     9.08
             """), report);
-        assertTrue(report.contains("for top-half at N = 4 and 100; the usual fit gives 8.40 and 9.08.\n"), report);
+        assertTrue(report.contains("8.40 with 4 peers and 9.08 with 100 peers"), report);
+    }
+
+    @Test
+    void beginsWithTheVerdictOnTheClaimAndWithTheDegrees() throws IOException {
+        String text = measure("--rules", "top-half", "--sizes", "40", "--bootstrap", "0", "--brief", "--html", "a.html")
+                .out()
+                .replaceAll("\\s+", " ");
+        String page = Files.readString(directory.resolve("a.html"));
+
+        assertTrue(text.substring(0, text.indexOf("evenly spread")).contains("does not hold"), text);
+        assertEquals(text.indexOf("does not hold"), text.lastIndexOf("does not hold"));
+        assertTrue(page.substring(0, page.indexOf("</svg>")).contains("degree x"));
+        assertFalse(page.contains("peers N"), "a chart by size needs two sizes");
     }
 
     @Test

@@ -228,12 +228,12 @@ class AnswerTest {
     @Test
     void setsTheClaimBesideTheNearestRule() {
         Shell.in(directory)
-                .run("measure", "alpha", "--rules", "top-half,top-half-exclusive", "--sizes", "4", "--brief")
+                .run("measure", "alpha", "--rules", "top-half,top-half-exclusive", "--sizes", "4", "--details")
                 .assertSays(
                         ExitCode.OK,
-                        "no: evenly spread degrees",
-                        "A lab claims α = 4.8 for top-half at N = 4; the usual fit gives 8.40.",
-                        "Nearest is top-half-exclusive with the usual fit: 4.64.");
+                        "needs more than 30 peers",
+                        "8.40 with 4 peers",
+                        "top-half-exclusive, with the usual fit: 4.64.");
     }
 
     @Test
@@ -242,7 +242,7 @@ class AnswerTest {
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
                 .assertSays(
                         ExitCode.OK,
-                        "preferential, a = 0 gives a power law at N = 10,000, with α = 2.94 (2.76 to 3.01)");
+                        "Preferential attachment builds a power law, with α = 2.94 for 10,000 peers");
     }
 
     @Test
@@ -255,16 +255,16 @@ class AnswerTest {
         Shell.in(directory).run("explain", "usual-fit").assertSays(ExitCode.OK, "estimate of α");
     }
 
-    /** With 16 nodes, a ring costs 2n − 1 = 31 messages if one starts, and (n − 1)(2n − 1) = 465 if all do. */
+    /** With 16 live nodes and a dead leader, a ring costs 33 messages if one starts, and 16 · 33 = 528 if all do. */
     @Test
     void comparesElectionsInTheSameSituation() {
         Shell.in(directory)
                 .run("measure", "elections", "--sizes", "4,16", "--brief")
                 .assertSays(
                         ExitCode.OK,
-                        "ring 2n − 1 9* 33*",
-                        "ring (n − 1)(2n − 1) 36* 528*",
-                        "If one node starts, the cheapest on average is ring,",
-                        "If all nodes start, the cheapest on average is Chang–Roberts,");
+                        "ring 2m + 1 9 33",
+                        "ring m(2m + 1) 36 528",
+                        "If one node starts, the cheapest election is ring,",
+                        "If all nodes start, the cheapest election is Chang–Roberts,");
     }
 }

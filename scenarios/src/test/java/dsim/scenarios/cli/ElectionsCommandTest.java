@@ -71,6 +71,25 @@ class ElectionsCommandTest {
         assertEquals((1 + 2 + 9) * 2 + (2 + 3 + 10) * 2 + 2 * 3 + 2 * 3 + 2 * 3, looked);
     }
 
+    /** The sizes 4 and 5 overlap: Bully's election among 5 nodes is also the one with 4 live nodes. */
+    @Test
+    void simulatesTheWorstCaseAtEqualNumbersOfLiveNodes() {
+        JsonNode rows = JSON.readTree(measure("--sizes", "4,5,65", "--seeds", "1", "--initiators", "2", "--json").out())
+                .get("worstByLiveNodes");
+
+        assertEquals(2 * 3 * 3, rows.size());
+        for (JsonNode row : rows) {
+            int m = row.get("live").asInt();
+            boolean allStart = row.get("situation").asString().startsWith("All");
+            int expected = switch (row.get("algorithm").asString()) {
+                case "Bully" -> m * m + m;
+                case "ring" -> (allStart ? m : 1) * (2 * m + 1);
+                default -> allStart ? m * (m + 1) / 2 + m : 3 * m - 1;
+            };
+            assertEquals(expected, row.get("messages").asInt(), row.toString());
+        }
+    }
+
     @Test
     void printsBestMeanAndWorstCaseOfEachAlgorithmFirst() {
         String report = measure("--sizes", "10,100", "--seeds", "1..20").out();

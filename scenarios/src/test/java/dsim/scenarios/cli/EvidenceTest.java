@@ -1,7 +1,6 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
@@ -98,15 +97,6 @@ class EvidenceTest {
             """);
 
         assertTrue(dsim("run s.yaml --brief").out().replace('\u00a0', ' ').contains("<0.9001 ms>"));
-    }
-
-    /** With four live nodes that all start, Bully sends 5 * 4 messages, and Chang-Roberts 4 H(4) + 4. */
-    @Test
-    void ranksElectionsWithEqualNumbersOfLiveNodes() {
-        String out = dsim("measure elections --sizes 4 --brief").out().replaceAll("[\\s\u00a0]+", " ");
-
-        assertTrue(out.contains("n² − n 20*") && out.contains(" 12.3 "), out);
-        assertFalse(out.contains("cheapest on average is Bully"), out);
     }
 
     @Test

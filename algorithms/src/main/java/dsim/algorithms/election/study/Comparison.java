@@ -10,6 +10,7 @@ import dsim.algorithms.election.study.ElectionTrial.Situation;
  * @param dead how many of the n nodes have crashed before the election
  * @param variable what the number of messages depends on besides n
  * @param trials the situations of those of the algorithm's elections that are such a case
+ * @param worstByLiveNodes the formula of the worst case in terms of m, the number of live nodes
  */
 public record Comparison(
         Start start,
@@ -18,7 +19,24 @@ public record Comparison(
         ClosedForm best,
         ClosedForm mean,
         ClosedForm worst,
-        ImmutableSet<Situation> trials) {
+        ImmutableSet<Situation> trials,
+        String worstByLiveNodes) {
+
+    /** A case whose formula for m live nodes follows from {@code worst} by substitution. */
+    public Comparison(
+            Start start,
+            int dead,
+            String variable,
+            ClosedForm best,
+            ClosedForm mean,
+            ClosedForm worst,
+            ImmutableSet<Situation> trials) {
+        this(start, dead, variable, best, mean, worst, trials, substituted(worst.formula(), dead));
+    }
+
+    private static String substituted(String formula, int dead) {
+        return formula.replaceAll("(?<![A-Za-z])n(?![A-Za-z])", dead == 0 ? "m" : "(m + " + dead + ")");
+    }
 
     /** Which nodes start the election. */
     public enum Start {
@@ -45,8 +63,8 @@ public record Comparison(
         return new Comparison(start, dead, "n only", form, form, form, ImmutableSet.of(trial));
     }
 
-    /** The number of live nodes as a formula. */
-    String live() {
-        return dead == 0 ? "n" : "n\u00a0−\u00a0" + dead;
+    /** Returns this case with a simpler way to write its worst case for m live nodes, such as {@code m² + m}. */
+    public Comparison withWorstByLiveNodes(String formula) {
+        return new Comparison(start, dead, variable, best, mean, worst, trials, formula);
     }
 }

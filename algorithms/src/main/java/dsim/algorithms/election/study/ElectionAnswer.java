@@ -3,26 +3,38 @@ package dsim.algorithms.election.study;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.SetMultimap;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.document.Answer;
+import dsim.document.Column;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
+import dsim.document.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The answer of {@code measure elections}: for each situation, the mean of every algorithm, and which one is cheapest with the same number of live nodes. */
+/**
+ * The answer of {@code measure elections}: which algorithm needs the fewest messages with the same number of live nodes. Its tables
+ * show the worst case, because one election measures it exactly, while a mean may need more elections than can be simulated.
+ */
 final class ElectionAnswer {
 
     private final ImmutableSortedSet<Integer> sizes;
     private final boolean isExact;
     private final ImmutableList.Builder<Section> tables = ImmutableList.builder();
-    private final SetMultimap<String, String> algorithmsByLiveNodes = LinkedHashMultimap.create();
+    private final Table.Builder ranking = Table.titled(
+            "worstByLiveNodes",
+            "Messages in the worst case, at equal numbers of live nodes",
+            Column.words("situation", "situation"),
+            Column.words("algorithm", "algorithm"),
+            Column.numbers("live", "live", ""),
+            Column.numbers("messages", "messages", ""));
+    private final Set<String> afterCrash = new LinkedHashSet<>();
     private final List<String> conclusions = new ArrayList<>();
 
     /**
@@ -35,42 +47,47 @@ final class ElectionAnswer {
         this.isExact = isExact;
     }
 
-    /** Adds the table of a situation. */
+    /** Adds the table of the algorithms that are compared with no other. */
     void show(String situation, List<MeasuredCase> cases) {
-        boolean isAllMeasured =
-                cases.stream().allMatch(each -> sizes.stream().allMatch(live -> each.isMeasuredAt(each.nodes(live))));
-        Table.Columns<MeasuredCase> table = Table.of(
-                        "",
-                        situation + ": mean messages, by the number of live nodes"
-                                + (isAllMeasured ? "" : "; * not simulated"),
-                        cases)
-                .words("", "algorithm", MeasuredCase::algorithm)
-                .words("", "closed form", each -> each.mean().formula());
-        sizes.forEach(live -> table.numbers("", Numbers.grouped(live), each -> mean(each, each.nodes(live))));
-        tables.add(table.build());
+        addTable(situation + ": messages in the worst case, with n nodes", "n", cases);
     }
 
-    private static String mean(MeasuredCase each, int n) {
-        double mean = each.mean().messages().applyAsDouble(n);
-
-        return Numbers.grouped(mean, mean < 100 && mean != StrictMath.rint(mean) ? 1 : 0)
-                + (each.isMeasuredAt(n) ? "" : "*");
+    private void addTable(String title, String variable, List<MeasuredCase> cases) {
+        Table.Columns<MeasuredCase> table = Table.of("", title, cases)
+                .words("", "algorithm", MeasuredCase::algorithm)
+                .words("", "formula", each -> each.comparison()
+                        .map(Comparison::worstByLiveNodes)
+                        .orElse(each.worst().formula()));
+        for (int live : sizes) {
+            table.numbers(
+                    "",
+                    (live == sizes.first() ? variable + "\u00a0=\u00a0" : "") + Numbers.grouped(live),
+                    each -> each.measuredWorst(live).map(messages -> Value.of(messages, 0)));
+        }
+        tables.add(table.build());
     }
 
     /** Adds the table of a situation, and the cheapest algorithm in it. */
     void compare(String situation, List<MeasuredCase> cases) {
-        show(situation, cases);
-        cases.forEach(each ->
-                algorithmsByLiveNodes.put(each.comparison().orElseThrow().live(), each.algorithm()));
+        addTable(situation + ": messages counted in the worst case, with m live nodes", "m", cases);
+        for (MeasuredCase each : cases) {
+            sizes.forEach(live -> each.measuredWorst(live)
+                    .ifPresent(messages -> ranking.row(situation, each.algorithm(), live, Value.of(messages, 0))));
+            if (each.comparison().orElseThrow().dead() > 0) {
+                afterCrash.add(each.algorithm());
+            }
+        }
         if (cases.size() > 1 && isExact) {
             String mean = cheapest(cases, MeasuredCase::mean);
             String worst = cheapest(cases, MeasuredCase::worst);
-            conclusions.add("If " + Ascii.toLowerCase(situation) + ", the cheapest on average is " + mean
-                    + (worst.equals(mean) ? ", also in the worst case." : "; in the worst case, " + worst + "."));
+            conclusions.add("If " + Ascii.toLowerCase(situation) + ", the cheapest election "
+                    + (worst.equals(mean)
+                            ? "is " + worst + ", both in the worst case and on average."
+                            : "in the worst case is " + worst + ". On average, it is " + mean + "."));
         }
     }
 
-    /** Such as {@code ring}, or {@code Bully (4 live), then Chang–Roberts (8 to 64 live)}. */
+    /** Names the cheapest algorithm: {@code ring}, or {@code Bully with 4 live nodes, then ring with 8 to 64 live nodes}. */
     private String cheapest(List<MeasuredCase> cases, Function<MeasuredCase, ClosedForm> form) {
         List<String> parts = new ArrayList<>();
         int from = sizes.first();
@@ -80,8 +97,8 @@ final class ElectionAnswer {
             if (next == null && parts.isEmpty()) {
                 return winner;
             } else if (next == null || !winner.equals(cheapest(cases, form, next))) {
-                parts.add(winner + " (" + (from == n ? "" : Numbers.grouped(from) + " to ") + Numbers.grouped(n)
-                        + "\u00a0live)");
+                parts.add(winner + " with " + (from == n ? "" : Numbers.grouped(from) + " to ") + Numbers.grouped(n)
+                        + " live nodes");
                 from = next == null ? n : next;
             }
         }
@@ -98,14 +115,16 @@ final class ElectionAnswer {
                 .collect(Collectors.joining(" or "));
     }
 
+    /** The numbers of the short tables, for the whole report and for JSON. */
+    Table ranking() {
+        return ranking.build();
+    }
+
     Answer build() {
-        String live = algorithmsByLiveNodes.asMap().entrySet().stream()
-                .map(each -> each.getKey() + " for " + String.join(" and ", each.getValue()))
-                .collect(Collectors.joining(", "));
-        ImmutableList.Builder<String> sentences = ImmutableList.builder();
-        if (!live.isEmpty()) {
-            sentences.add("Live nodes: " + live + ".");
+        ImmutableList.Builder<String> sentences = ImmutableList.<String>builder().addAll(conclusions);
+        if (!afterCrash.isEmpty()) {
+            sentences.add("For " + String.join(" and ", afterCrash) + ", messages to the crashed leader count too.");
         }
-        return new Answer(sentences.addAll(conclusions).build(), tables.build());
+        return new Answer(sentences.build(), tables.build()).leadingWith(conclusions.size());
     }
 }

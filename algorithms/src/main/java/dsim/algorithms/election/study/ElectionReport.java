@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import dsim.algorithms.election.ElectionCost;
@@ -29,9 +30,10 @@ import java.util.OptionalDouble;
 /**
  * The messages that elections cost, measured and by the closed forms.
  *
- * @param rows one for each election
+ * @param rows the elections with the requested numbers of nodes, crashed nodes included
+ * @param forRanking further elections, in which the requested numbers of nodes are alive
  */
-record ElectionReport(ImmutableList<Row> rows) {
+record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
 
     /** With fewer nodes the lower-order terms bend the curve. */
     static final int FITTED_FROM = 16;
@@ -67,23 +69,27 @@ record ElectionReport(ImmutableList<Row> rows) {
 
     /** The algorithms with the closed forms of their own tables, whatever their situation. */
     private ImmutableList<MeasuredCase> own() {
-        return byAlgorithm().stream().map(MeasuredCase::own).collect(toImmutableList());
+        return byAlgorithm(rows).stream().map(MeasuredCase::own).collect(toImmutableList());
     }
 
-    private ImmutableList<MeasuredCase> compared(Start start) {
-        return byAlgorithm().stream()
+    private static ImmutableList<MeasuredCase> compared(Start start, List<Row> rows) {
+        return byAlgorithm(rows).stream()
                 .flatMap(ofOne -> ofOne.get(0).comparisons().stream()
                         .filter(each -> each.start() == start)
                         .map(each -> MeasuredCase.of(each, ofOne)))
                 .collect(toImmutableList());
     }
 
-    private Collection<List<Row>> byAlgorithm() {
+    private static Collection<List<Row>> byAlgorithm(List<Row> rows) {
         return Multimaps.asMap(Multimaps.index(rows, Row::algorithm)).values();
     }
 
+    private ImmutableList<Row> all() {
+        return ImmutableList.copyOf(Iterables.concat(rows, forRanking));
+    }
+
     private ImmutableList<Row> wrong() {
-        return rows.stream().filter(row -> row.largestDifference() > 0).collect(toImmutableList());
+        return all().stream().filter(row -> row.largestDifference() > 0).collect(toImmutableList());
     }
 
     /** For programs: the tables and charts of each algorithm in the situation of its own choice. People get those that compare alike. */
@@ -160,16 +166,16 @@ record ElectionReport(ImmutableList<Row> rows) {
         ElectionAnswer answer =
                 new ElectionAnswer(rows.stream().map(row -> row.trial().n()).toList(), wrong.isEmpty());
         for (Start start : Start.values()) {
-            sections.addAll(of(start.key, start.title, compared(start)));
-            answer.compare(start.title, compared(start));
+            sections.addAll(of(start.key, start.title, compared(start, rows)));
+            answer.compare(start.title, compared(start, all()));
         }
-        ImmutableList<MeasuredCase> others = byAlgorithm().stream()
+        ImmutableList<MeasuredCase> others = byAlgorithm(rows).stream()
                 .filter(ofOne -> ofOne.get(0).comparisons().isEmpty())
                 .map(MeasuredCase::own)
                 .collect(toImmutableList());
         answer.show("In a situation of its own", others);
         sections.addAll(of("others", "In a situation of its own", others)).addAll(ofOwnSituations());
-        sections.add(answer.build(), situations(), DeprecatedFields.of(rows));
+        sections.add(answer.build(), answer.ranking(), situations(), DeprecatedFields.of(rows));
         if (!wrong.isEmpty()) {
             sections.add(new Paragraphs(
                     "wrong",
@@ -195,9 +201,9 @@ record ElectionReport(ImmutableList<Row> rows) {
                 "Messages of leader elections",
                 wrong.isEmpty() ? Status.PASS : Status.FAIL,
                 wrong.isEmpty()
-                        ? "all " + Numbers.grouped(rows.size())
+                        ? "all " + Numbers.grouped(all().size())
                                 + " elections cost exactly what the closed forms say, for each message type"
-                        : wrong.size() + " of " + Numbers.grouped(rows.size())
+                        : wrong.size() + " of " + Numbers.grouped(all().size())
                                 + " elections differ from the closed forms",
                 sections.build(),
                 Optional.of(elections()),

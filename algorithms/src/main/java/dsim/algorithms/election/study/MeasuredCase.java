@@ -117,7 +117,8 @@ record MeasuredCase(
         return live + comparison.map(Comparison::dead).orElse(0);
     }
 
-    boolean isMeasuredAt(int n) {
-        return sizes.stream().anyMatch(size -> size.n() == n);
+    /** The most messages that a simulated election needed with this number of live nodes; empty if there was none. */
+    Optional<Double> measuredWorst(int live) {
+        return sizes.stream().filter(size -> size.n() == nodes(live)).findFirst().map(Size::worst);
     }
 }

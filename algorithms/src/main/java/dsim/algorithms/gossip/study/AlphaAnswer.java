@@ -8,56 +8,60 @@ import com.google.common.math.Stats;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Answer;
 import dsim.document.Numbers;
+import dsim.document.Paragraphs;
 import dsim.document.Table;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer of {@code measure alpha}: the exponent to quote for each rule, whether it is a power law, and the claim of a lab. */
+/** The answer of {@code measure alpha}: whether the claim of a lab holds, which rules build a power law, and their exponents. */
 final class AlphaAnswer {
 
     private AlphaAnswer() {}
 
     static Answer of(AlphaReport report) {
-        ImmutableList<String> found = report.rules().stream()
-                .map(rule -> powerLaw(report.of(rule)))
-                .flatMap(Optional::stream)
-                .collect(ImmutableList.toImmutableList());
+        List<String> found = Lists.transform(report.powerLaws(), AlphaAnswer::powerLaw);
         Table table = Table.of(
                         "",
-                        "α to quote: the discrete fit, with its 95 % interval",
+                        "α by the discrete fit, with its 95 % interval",
                         Lists.transform(report.rules(), report::largest))
                 .words("", "rule", fit -> fit.theory().title())
-                .numbers("", "N", DegreeFit::n)
+                .numbers("", "peers", DegreeFit::n)
                 .numbers(
                         "",
                         "α",
                         fit -> Optional.of(fit)
-                                .filter(any -> fit.isLargeEnough() && !isEven(fit))
+                                .filter(any -> fit.isLargeEnough() && !fit.isEven())
                                 .map(AlphaAnswer::estimate))
-                .words("", "power law", AlphaAnswer::finding)
+                .words("", "power law?", AlphaAnswer::finding)
                 .build();
-        return new Answer(
-                ImmutableList.<String>builder()
-                        .addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found)
-                        .addAll(inTheoryOnly(report))
-                        .addAll(AlphaClaim.verdict(report))
-                        .build(),
-                ImmutableList.of(table));
+        List<String> sentences = new ArrayList<>();
+        AlphaClaim.conclusion(report).ifPresent(sentences::add);
+        sentences.addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found);
+        int conclusions = sentences.size();
+        AlphaClaim.comparison(report).ifPresent(sentences::add);
+        return new Answer(ImmutableList.copyOf(sentences), ImmutableList.of(table)).leadingWith(conclusions);
     }
 
-    /** The largest overlay of a rule that passes the test, in a sentence. */
-    private static Optional<String> powerLaw(List<DegreeFit> ofRule) {
-        return Lists.reverse(ofRule).stream()
-                .filter(DegreeFit::isPowerLaw)
-                .findFirst()
-                .map(fit -> "The rule " + fit.theory().title() + " gives a power law at N\u00a0=\u00a0"
-                        + Numbers.grouped(fit.n()) + ", with α\u00a0=\u00a0" + estimate(fit)
-                        + (fit.theory().exponent().isPresent()
-                                ? "; theory has " + theory(fit) + " for large degrees."
-                                : "."));
+    /** The remarks that only the whole report shows. */
+    static Paragraphs remarks(AlphaReport report) {
+        ImmutableList.Builder<String> remarks = ImmutableList.<String>builder().addAll(inTheoryOnly(report));
+        AlphaClaim.nearest(report).ifPresent(remarks::add);
+        return new Paragraphs("remarks", "", remarks.build());
+    }
+
+    private static String powerLaw(DegreeFit fit) {
+        Attachment rule = fit.theory().rule();
+        String name = rule.attach() == Attachment.Rule.PREFERENTIAL
+                ? "Preferential attachment"
+                        + (rule.attractiveness() == 0 ? "" : " with a\u00a0=\u00a0" + Numbers.exact(rule.attractiveness()))
+                : "The rule " + fit.theory().title();
+        return name + " builds a power law, with α\u00a0=\u00a0"
+                + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " for " + Numbers.grouped(fit.n())
+                + " peers.";
     }
 
     private static boolean isInTheoryOnly(DegreeFit fit) {
@@ -104,19 +108,15 @@ final class AlphaAnswer {
         return Numbers.significant(fit.theory().exponent().orElseThrow(), 3);
     }
 
-    private static boolean isEven(DegreeFit fit) {
-        return fit.theory().rule().isTopHalf() && fit.isHalfGraph();
-    }
-
     private static String finding(DegreeFit fit) {
         if (fit.study().isEmpty()) {
             return "no: equal degrees";
-        } else if (isEven(fit)) {
+        } else if (fit.isEven()) {
             return "no: evenly spread degrees";
         }
         return switch (fit.study().get().finding()) {
             case POWER_LAW -> "yes";
-            case REJECTED -> isInTheoryOnly(fit) ? "rejected, see below" : "no: rejected";
+            case REJECTED -> isInTheoryOnly(fit) ? "in theory; fails the test" : "no: fails the test";
             case UNDECIDED -> "another law fits as well";
             case NOT_ENOUGH_DATA -> "sample too small";
             case UNTESTED -> "not tested";

@@ -14,8 +14,10 @@ import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -23,6 +25,28 @@ import java.util.stream.IntStream;
 final class AlphaCharts {
 
     private AlphaCharts() {}
+
+    /**
+     * The degree distributions that the conclusion rests on, with their fits: a power law, and the rule of the lab. If the study has
+     * neither, the first rule takes their place.
+     */
+    static ImmutableList<Chart> leading(AlphaReport report) {
+        Set<DegreeFit> shown = new LinkedHashSet<>();
+        report.powerLaws().stream().findFirst().ifPresent(shown::add);
+        report.topHalf().map(report::largest).ifPresent(shown::add);
+        if (shown.isEmpty()) {
+            report.rules().stream().findFirst().map(report::largest).ifPresent(shown::add);
+        }
+        return shown.stream()
+                .filter(fit -> fit.study().isPresent())
+                .map(fit -> TailCharts.survival(
+                        "",
+                        "Degrees of " + Numbers.grouped(fit.n()) + " peers: " + fit.theory().title(),
+                        "degree x",
+                        fit.tally(),
+                        fit.study().orElseThrow()))
+                .collect(toImmutableList());
+    }
 
     /** The usual fit of every rule against the number of peers, with the claim as thin lines. */
     static Chart usualFits(AlphaReport report) {
@@ -54,9 +78,17 @@ final class AlphaCharts {
                 new double[] {4, 20, 30, StrictMath.max(31, report.sizes().last())},
                 new double[] {4.75, 2.95, 2, 2},
                 new double[] {4.85, 3.05, 3, 3});
-        return ImmutableList.of(
-                discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law")),
-                discreteFits(report, bySize("alpha", "").with(claim)));
+        Chart forPrograms = discreteFits(report, bySize("alpha", "").with(claim));
+        long sizes = report.fits().stream()
+                .filter(fit -> fit.theory().exponent().isPresent() && hasExponent(fit))
+                .map(DegreeFit::n)
+                .distinct()
+                .count();
+        return sizes < 2
+                ? ImmutableList.of(forPrograms)
+                : ImmutableList.of(
+                        discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law")),
+                        forPrograms);
     }
 
     private static Chart.Builder bySize(String key, String title) {

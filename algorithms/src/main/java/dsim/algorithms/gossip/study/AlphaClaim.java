@@ -3,10 +3,9 @@ package dsim.algorithms.gossip.study;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Range;
-import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Numbers;
+import dsim.reports.stats.PowerLawStudy;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,11 +16,11 @@ import java.util.stream.Stream;
 
 /** The parts of what a published lab program claims about α for the rule top-half. */
 enum AlphaClaim {
-    FOUR_PEERS("4.8", Range.singleton(4), Range.singleton(4.8)),
-    ABOVE_TWENTY("3", Range.closed(20, 30), Range.singleton(3.0)),
-    LARGE("2 to 3", Range.greaterThan(30), Range.closed(2.0, 3.0));
+    FOUR_PEERS(Range.singleton(4), Range.singleton(4.8)),
+    ABOVE_TWENTY(Range.closed(20, 30), Range.singleton(3.0)),
+    LARGE(Range.greaterThan(30), Range.closed(2.0, 3.0));
 
-    private final String words;
+    private static final String MAIN_PART = "the claim that α falls to between 2 and 3";
 
     @SuppressWarnings("ImmutableEnumChecker") // ranges of numbers are immutable
     private final Range<Integer> sizes;
@@ -29,8 +28,7 @@ enum AlphaClaim {
     @SuppressWarnings("ImmutableEnumChecker")
     private final Range<Double> claimed;
 
-    AlphaClaim(String words, Range<Integer> sizes, Range<Double> claimed) {
-        this.words = words;
+    AlphaClaim(Range<Integer> sizes, Range<Double> claimed) {
         this.sizes = sizes;
         this.claimed = claimed;
     }
@@ -56,15 +54,51 @@ enum AlphaClaim {
         return StrictMath.max(0, StrictMath.max(claimed.lowerEndpoint() - alpha, alpha - claimed.upperEndpoint()));
     }
 
-    /** The claim beside what top-half gives, and the rule and fit that come nearest. Empty if top-half was not measured. */
-    static ImmutableList<String> verdict(AlphaReport report) {
-        Optional<AttachmentTheory> topHalf = report.rules().stream()
-                .filter(each -> each.rule().attach() == Attachment.Rule.TOP_HALF)
-                .findFirst();
+    /** Says whether the claim holds for the largest overlay. Empty if top-half was not measured. */
+    static Optional<String> conclusion(AlphaReport report) {
+        return report.topHalf().map(report::largest).map(AlphaClaim::conclusion);
+    }
+
+    private static String conclusion(DegreeFit fit) {
+        if (!LARGE.sizes.contains(fit.n())) {
+            return "A test of " + MAIN_PART + " needs more than " + LARGE.sizes.lowerEndpoint() + " peers.";
+        } else if (fit.isEven() || fit.study().isEmpty() || fit.study().get().finding() == PowerLawStudy.Finding.REJECTED) {
+            return "Connecting to the top half builds no power law, so " + MAIN_PART + " does not hold.";
+        } else if (!fit.isPowerLaw()) {
+            return "It remains open whether connecting to the top half builds a power law here, so " + MAIN_PART
+                    + " is not confirmed.";
+        }
+        return "In these overlays, " + MAIN_PART
+                + (LARGE.claimed.contains(fit.study().get().fit().alpha()) ? " holds." : " does not hold.");
+    }
+
+    /** Quotes the claim, and gives the measured exponents beside it. Empty if top-half was not measured. */
+    static Optional<String> comparison(AlphaReport report) {
+        return report.topHalf().map(rule -> {
+            Map<AlphaClaim, Integer> tested = testedSizes(report);
+            List<String> measured = report.of(rule).stream()
+                    .filter(fit -> tested.containsValue(fit.n()) && fit.usualAlpha().isPresent())
+                    .map(fit -> Numbers.grouped(fit.usualAlpha().orElseThrow(), 2) + " with " + Numbers.grouped(fit.n())
+                            + "\u00a0peers")
+                    .toList();
+            return "A published lab claims that top-half gives α\u00a0=\u00a04.8 with 4 peers, 3 with just over 20, and"
+                    + " between 2 and 3 with more."
+                    + (measured.isEmpty() ? "" : " The usual fit (Python's powerlaw.Fit) gives " + list(measured) + ".");
+        });
+    }
+
+    /** The largest measured size that each part of the claim applies to. */
+    private static Map<AlphaClaim, Integer> testedSizes(AlphaReport report) {
         Map<AlphaClaim, Integer> tested = new EnumMap<>(AlphaClaim.class);
-        for (DegreeFit fit : topHalf.map(report::of).orElse(ImmutableList.of())) {
+        for (DegreeFit fit : report.topHalf().map(report::of).orElse(ImmutableList.of())) {
             Stream.of(values()).filter(part -> part.sizes.contains(fit.n())).forEach(part -> tested.put(part, fit.n()));
         }
+        return tested;
+    }
+
+    /** Names the rule and the fit that come nearest to the claim. Empty if no part of the claim was tested. */
+    static Optional<String> nearest(AlphaReport report) {
+        Map<AlphaClaim, Integer> tested = testedSizes(report);
         List<Result> results = new ArrayList<>();
         for (AttachmentTheory rule : report.rules()) {
             result(report, rule, "usual", tested, DegreeFit::usualAlpha).ifPresent(results::add);
@@ -76,23 +110,11 @@ enum AlphaClaim {
                             fit -> fit.study().map(study -> study.fit().alpha()))
                     .ifPresent(results::add);
         }
-        Optional<Result> own = results.stream()
-                .filter(each -> each.rule.equals(topHalf.orElse(null)) && each.fit.equals("usual"))
-                .findFirst();
-        if (own.isEmpty() || tested.isEmpty()) {
-            return ImmutableList.of();
-        }
-        Result nearest = Collections.min(results, Comparator.comparingDouble(Result::distance));
-        return ImmutableList.of(
-                "A lab claims α\u00a0=\u00a0"
-                        + list(tested.keySet().stream().map(part -> part.words).toList())
-                        + " for top-half at N\u00a0=\u00a0"
-                        + list(tested.values().stream().map(Numbers::grouped).toList()) + "; the usual fit gives "
-                        + own.get().numbers() + ".",
-                nearest.equals(own.get())
-                        ? "No other rule or fit that was tried comes nearer."
-                        : "Nearest is " + nearest.rule.title() + " with the " + nearest.fit + " fit: "
-                                + nearest.numbers() + ".");
+        return results.stream()
+                .filter(result -> !result.alphas.isEmpty())
+                .min(Comparator.comparingDouble(Result::distance))
+                .map(result -> "The rule that comes nearest to the claim is " + result.rule.title() + ", with the "
+                        + result.fit + " fit: " + result.numbers() + ".");
     }
 
     /** Empty unless the rule has a fit at each size. */

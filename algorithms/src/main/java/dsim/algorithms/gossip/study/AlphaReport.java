@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.math.Stats;
+import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Numbers;
@@ -61,6 +62,20 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return own.get(own.size() - 1);
     }
 
+    /** The largest overlay of each rule that passes the test for a power law. */
+    ImmutableList<DegreeFit> powerLaws() {
+        return rules().stream()
+                .flatMap(rule -> of(rule).reverse().stream().filter(DegreeFit::isPowerLaw).limit(1))
+                .collect(toImmutableList());
+    }
+
+    /** The rule that the lab's claim is about, if it was measured. */
+    Optional<AttachmentTheory> topHalf() {
+        return rules().stream()
+                .filter(each -> each.rule().attach() == Attachment.Rule.TOP_HALF)
+                .findFirst();
+    }
+
     // ---- the answer
 
     /** The exponents of the usual fit. For people only, as the next table: programs read the data. */
@@ -84,7 +99,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     }
 
     private static String verdict(DegreeFit fit) {
-        if (fit.study().isEmpty() || fit.theory().rule().isTopHalf() && fit.isHalfGraph()) {
+        if (fit.study().isEmpty() || fit.isEven()) {
             return "no";
         }
         Finding finding = fit.study().get().finding();
@@ -266,8 +281,12 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
 
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.againstSize(this)).add(quality(), verdicts());
-        sections.add(AlphaCharts.usualFits(this), usualExponents());
+        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this));
+        sections.addAll(AlphaCharts.againstSize(this)).add(quality(), verdicts());
+        if (sizes().size() > 1) {
+            sections.add(AlphaCharts.usualFits(this));
+        }
+        sections.add(usualExponents(), AlphaAnswer.remarks(this));
         AlphaAnswer.originOfTheClaim(fits)
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));
 

@@ -76,6 +76,11 @@ record DegreeFit(
         return study.filter(found -> found.finding() == Finding.POWER_LAW).isPresent();
     }
 
+    /** Whether the degrees are spread evenly, which rules out a power law without a test. */
+    boolean isEven() {
+        return theory.rule().isTopHalf() && isHalfGraph();
+    }
+
     boolean isHalfGraph() {
         return Arrays.equals(halfGraph(), degrees.toArray());
     }
