@@ -30,6 +30,7 @@ final class NegativeCycleSearch {
 
     private final Rates rates;
     private final Potentials potentials;
+    private final QuoteRules rules;
     private final double tolerance;
 
     private @Nullable Cycle best;
@@ -42,10 +43,11 @@ final class NegativeCycleSearch {
     private final List<Integer> path = new ArrayList<>();
     private final BitSet isOnPath = new BitSet();
 
-    NegativeCycleSearch(Rates rates, Potentials potentials, double tolerance) {
+    NegativeCycleSearch(Rates rates, Potentials potentials, QuoteRules rules) {
         this.rates = rates;
         this.potentials = potentials;
-        this.tolerance = tolerance;
+        this.rules = rules;
+        this.tolerance = rules.toleranceOfCycle();
     }
 
     /** The best cycle without excluded steps. */
@@ -161,7 +163,7 @@ final class NegativeCycleSearch {
     private void finish(double cost) {
         if (cost < least) {
             Cycle cycle = cycle();
-            if (StrictMath.log1p(cycle.profit()) > tolerance) {
+            if (rules.isProfitable(cycle)) {
                 least = cost;
                 isFound = true;
                 if (best == null || Cycle.BETTER_FIRST.compare(cycle, best) < 0) {

@@ -2,17 +2,30 @@ package dsim.algorithms.arbitrage;
 
 import dsim.algorithm.Param;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Which quotes take effect, and which cycles are profitable. */
 public record QuoteRules(
         @Param(value = "maximum age of a quote", byDefault = "1.5s", min = "1us")
         Duration maxAge,
 
-        @Param(value = "minimum logarithm of a cycle's profit factor", byDefault = "1e-12", min = "0")
-        double tolerance,
+        @Param(
+                value = "minimum logarithm of a cycle's profit factor; rounding: what the rounding of its prices explains",
+                min = "0",
+                absent = "rounding")
+        Optional<Double> tolerance,
 
         @Param(value = "whether a quote a/b also prices the exchange of b for a", byDefault = "unless-quoted")
         Inverse inverse) {
+
+    /** Covers the rounding of 64-bit prices, in cycles of any length. */
+    private static final double DOUBLE_ROUNDING = 1e-12;
+
+    /** The largest relative error of rounding to 32 bits. */
+    private static final double FLOAT_ROUNDING = 0x1p-24;
+
+    /** The last 16 bits of a 32-bit price. They are zero in round numbers such as 1.25. */
+    private static final int LOW_BITS = 0xffff;
 
     /** Whether a quote {@code a/b} also prices the exchange of b for a. */
     public enum Inverse {
@@ -35,6 +48,32 @@ public record QuoteRules(
         if (maxAge.toNanos() % 1000 != 0) {
             throw new IllegalArgumentException("max-age must be a whole number of microseconds, not " + maxAge);
         }
+    }
+
+    /** Rules with a fixed tolerance. */
+    public QuoteRules(Duration maxAge, double tolerance, Inverse inverse) {
+        this(maxAge, Optional.of(tolerance), inverse);
+    }
+
+    /** The part of the tolerance that every cycle has. */
+    double toleranceOfCycle() {
+        return tolerance.orElse(DOUBLE_ROUNDING);
+    }
+
+    /** The tolerance that a price adds to each cycle through it, because it may have been rounded to 32 bits. */
+    double toleranceOfPrice(double price) {
+        float narrow = (float) price;
+        return tolerance.isEmpty() && narrow == price && (Float.floatToIntBits(narrow) & LOW_BITS) != 0
+                ? FLOAT_ROUNDING
+                : 0;
+    }
+
+    boolean isProfitable(Cycle cycle) {
+        double least = toleranceOfCycle();
+        for (Step step : cycle.steps()) {
+            least += toleranceOfPrice(step.quote().price());
+        }
+        return StrictMath.log1p(cycle.profit()) > least;
     }
 
     long maxAgeMicros() {

@@ -49,7 +49,7 @@ class QuoteBoardOracleTest {
 
         List<Cycle> found = found(new QuoteBoard(rules), table);
 
-        List<Cycle> all = loopsThatPay(table, inverse, rules.tolerance());
+        List<Cycle> all = loopsThatPay(table, inverse, rules.toleranceOfCycle());
         assertEquals(all.stream().min(Cycle.BETTER_FIRST), found.stream().findFirst());
         assertTrue(all.containsAll(found), () -> found + " are not all among " + all);
         assertEquals(found, found(new QuoteBoard(rules), rng.shuffled(table)), "the order of the quotes says nothing");
@@ -87,7 +87,7 @@ class QuoteBoardOracleTest {
                 }
             }
 
-            List<Cycle> all = loopsThatPay(inForce.values(), rules.inverse(), rules.tolerance());
+            List<Cycle> all = loopsThatPay(inForce.values(), rules.inverse(), rules.toleranceOfCycle());
             assertTrue(all.containsAll(open.values()), () -> open.values() + " are not all among " + all);
             assertEquals(all.isEmpty(), open.isEmpty(), () -> "there are " + all);
         }

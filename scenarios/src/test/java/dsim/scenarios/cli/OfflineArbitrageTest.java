@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.algorithms.pricefeed.Layout;
 import dsim.scenarios.cli.console.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,19 @@ class OfflineArbitrageTest {
     @CsvSource({"1e-12, 1", "1e-2, 1", "3e-2, 0"})
     void appliesTheTolerance(String tolerance, int found) throws IOException {
         Shell.Said said = offline("EUR,USD,1.1\nGBP,USD,1.25\nEUR,GBP,0.9\n", "--tolerance", tolerance);
+
+        assertTrue(said.out().contains("arbitrage.opportunities  " + found), said.out());
+    }
+
+    /** Each of three 32-bit prices is off by at most 6e-8. Longer prices, and a given tolerance, are taken as they are. */
+    @ParameterizedTest
+    @CsvSource({"NEW, 0, rounding, 0", "NEW, 4e-7, rounding, 1", "OLD, 1e-9, rounding, 1", "NEW, 0, 1e-12, 1"})
+    void tellsAProfitFromTheRoundingOfPrices(Layout layout, double gain, String tolerance, int found)
+            throws IOException {
+        String quotes = "EUR,USD," + layout.rounded(1.1) + "\nGBP,USD," + layout.rounded(1.3) + "\nEUR,GBP,"
+                + layout.rounded((1 + gain) * 1.1 / 1.3) + "\n";
+
+        Shell.Said said = offline(quotes, "--tolerance", tolerance);
 
         assertTrue(said.out().contains("arbitrage.opportunities  " + found), said.out());
     }
