@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.TypePatterns;
 import dsim.trace.MessageIdentity;
 import dsim.trace.Payload;
 import java.util.Arrays;
@@ -59,11 +60,27 @@ final class MessageNaming {
                 .orElseGet(() -> ofContent(bytes, isDatagram));
     }
 
+    /** A write to a stream that begins with a length prefix of so many bytes, or of none. The body alone gives the type and the text. */
+    Payload ofFrame(byte[] bytes, int prefixBytes) {
+        if (prefixBytes == 0) {
+            return of(bytes, false);
+        }
+        byte[] body = Arrays.copyOfRange(bytes, prefixBytes, bytes.length);
+        Payload named = of(body, false);
+        Payload frame = new Payload(named.type(), named.text(), ByteString.of(bytes), false, named.digestType());
+        described
+                .find(body)
+                .map(DescribedMessages.Description::text)
+                .or(() -> Payloads.textOf(body))
+                .ifPresent(text -> onDescribed.accept(frame, text));
+        return frame;
+    }
+
     /** The pattern of the group comes first here too. The name is no part of the digest. */
     private Payload of(DescribedMessages.Description description, byte[] bytes, boolean isDatagram) {
         Payload ofText = ofContent(description.text().getBytes(UTF_8), isDatagram);
         boolean hasPattern = config.messageType()
-                .filter(pattern -> !pattern.group(description.text(), 1).isEmpty())
+                .flatMap(patterns -> patterns.typeOf(description.text()))
                 .isPresent();
         String type = description
                 .type()
@@ -84,9 +101,11 @@ final class MessageNaming {
     }
 
     private String type(byte[] bytes, String text, String firstWord) {
-        return config.messageType()
-                .map(pattern -> word(pattern.group(text, 1)))
-                .filter(found -> !found.isEmpty())
+        Optional<String> given = config.messageType().flatMap(patterns -> patterns.typeOf(text));
+        if (given.isPresent() && config.messageType().orElseThrow() instanceof TypePatterns.ByName) {
+            return given.get(); // guessed types must not use up the room for the user's own
+        }
+        return given.map(MessageNaming::word)
                 .or(() -> guess(bytes, text, firstWord))
                 .map(found -> limited(found, types))
                 .orElse(firstWord);
@@ -101,11 +120,15 @@ final class MessageNaming {
         if (config.edition() == ProgramSettings.Edition.SECOND || typesInFaults.contains(byValue)) {
             return Optional.of(byValue);
         }
-        return Optional.of(Payloads.typeOfObjects(bytes)
+        String byStructure = Payloads.typeOfObjects(bytes)
                 .or(() -> TypeByValue.ofHttpRequest(text))
                 .map(MessageNaming::word)
                 .filter(found -> !found.isEmpty())
-                .orElse(byValue));
+                .orElse(byValue);
+        if (!config.edition().isAtLeast(ProgramSettings.Edition.FIFTH) || typesInFaults.contains(byStructure)) {
+            return Optional.of(byStructure);
+        }
+        return Optional.of(TypeByValue.ofHttpResource(text).map(MessageNaming::word).orElse(byStructure));
     }
 
     private static String word(String text) {

@@ -1,7 +1,5 @@
 package dsim.scenarios.program.process;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.codec.Transport;
 import dsim.document.Numbers;
@@ -10,13 +8,9 @@ import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.SocketEvent;
 import dsim.trace.Payload;
-import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.function.Function;
 
 /** Passes the socket calls of one process to its host, and the host's events back. See {@code endpoints.py}. */
 final class SocketCalls {
@@ -27,18 +21,8 @@ final class SocketCalls {
     private final Machine machine;
     private final Host untracedHost;
     private final NodeConnection process;
-    private final Function<Address, ProgramSettings.Writes> writesTo;
     private final MessageNaming naming;
-    private final Traffic traffic;
-
-    /** Whether rules and checkers read the same messages however writes arrive, as they do since edition 3. */
-    private final boolean keepsMessages;
-
-    /** The writes of this step that are to be merged, by socket. */
-    private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
-
-    /** The same writes one by one, unless they are the parts of an HTTP message. */
-    private final ListMultimap<Integer, Payload> merged = ArrayListMultimap.create();
+    private final StreamWrites writes;
 
     private int messages;
     private long bytesSent;
@@ -47,10 +31,8 @@ final class SocketCalls {
         this.machine = machine;
         this.untracedHost = machine.host();
         this.process = process;
-        this.writesTo = run.writes(node);
         this.naming = run.naming(node);
-        this.traffic = run.traffic();
-        this.keepsMessages = node.config().edition().isAtLeast(ProgramSettings.Edition.THIRD);
+        this.writes = new StreamWrites(run, node, machine, naming);
         if (node.config().edition().isAtLeast(ProgramSettings.Edition.FOURTH)) {
             untracedHost.receiveAsLinux(node.config().reads() != ProgramSettings.Reads.WHOLE);
         }
@@ -103,7 +85,7 @@ final class SocketCalls {
             case "describe" -> naming.describe(words);
             case "listen" -> host.listen(socket(words));
             case "connect" -> host.connect(socket(words), address(words, 1));
-            case "write" -> write(socket(words), counted(words.get(1)));
+            case "write" -> writes.add(socket(words), counted(words.get(1)));
             case "datagram" -> {
                 Payload payload = naming.of(counted(words.get(3)), true);
                 host.sendTo(socket(words), address(words, 1), payload, payload.bytes());
@@ -133,8 +115,7 @@ final class SocketCalls {
     /** Answers how many bytes a send buffer has room for, without a trace. If none, the event {@code writable} follows. */
     void reportRoom(List<String> words) {
         int socket = socket(words);
-        int room = untracedHost.room(socket)
-                - (held.containsKey(socket) ? held.get(socket).size() : 0);
+        int room = untracedHost.room(socket) - writes.heldBytes(socket);
         if (room <= 0) {
             flush();
             untracedHost.awaitRoom(socket);
@@ -199,43 +180,8 @@ final class SocketCalls {
         return HexFormat.of().parseHex(hex);
     }
 
-    private void write(int socket, byte[] bytes) {
-        ProgramSettings.Writes writes = writesTo.apply(untracedHost.peerOf(socket));
-        boolean isHttp = (keepsMessages || writes == ProgramSettings.Writes.WHOLE)
-                && !merged.containsKey(socket)
-                && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
-        if (isHttp || writes == ProgramSettings.Writes.MERGED) {
-            held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
-            if (keepsMessages && !isHttp) {
-                merged.put(socket, naming.of(bytes, false));
-            }
-        } else {
-            send(socket, bytes);
-        }
-    }
-
-    private void send(int socket, byte[] bytes) {
-        Payload whole = naming.of(bytes, false);
-        if (writesTo.apply(untracedHost.peerOf(socket)) == ProgramSettings.Writes.SPLIT && bytes.length > 1) {
-            List<Payload> parts =
-                    MessageNaming.split(whole, 1 + machine.random("splits").below(bytes.length - 1));
-            traffic.readAs(parts.get(0), List.of());
-            traffic.readAs(parts.get(1), List.of(whole));
-            parts.forEach(part -> write(socket, part));
-            return;
-        } else if (merged.containsKey(socket)) {
-            traffic.readAs(whole, merged.removeAll(socket));
-        }
-        write(socket, whole);
-    }
-
-    private void write(int socket, Payload payload) {
-        machine.host().write(socket, payload, payload.bytes());
-    }
-
-    /** Sends the merged writes. */
+    /** Sends the writes that were held back in this step. */
     void flush() {
-        held.forEach((socket, bytes) -> send(socket, bytes.toByteArray()));
-        held.clear();
+        writes.flush();
     }
 }

@@ -45,6 +45,9 @@ final class TypeByValue {
 
     private static final Pattern HTTP_REQUEST = Pattern.compile("([A-Z]{3,7}) [^ ?]+(\\S*) HTTP/1");
 
+    /** The file at the end of a request's path. A name with digits, such as {@code part7.bin}, is data and no type. */
+    private static final Pattern HTTP_FILE = Pattern.compile("[A-Z]+ (?:[^ ?]*/)?([A-Za-z][A-Za-z_.-]*\\.[A-Za-z]\\w*)[ ?]");
+
     private record Field(String name, String value) {}
 
     private TypeByValue() {}
@@ -78,7 +81,7 @@ final class TypeByValue {
             return Optional.empty();
         }
         String method = request.group(1);
-        String body = text.replaceFirst("(?s)^.*?(?:\r\n\r\n|\\z)", "");
+        String body = httpBody(text);
         return ofField(request.group(2) + " " + body)
                 .or(() -> Payloads.statedType(request.group()).map(word -> {
                     if (word.equals(method)) { // the path has no word
@@ -86,6 +89,29 @@ final class TypeByValue {
                     }
                     return method.equals("POST") ? word : method + "_" + word;
                 }));
+    }
+
+    /**
+     * The type of an HTTP request whose body is a document rather than a command. For a file, the type consists of the method and
+     * the file's name. For a path without a word, it is the method. Empty for all other messages.
+     */
+    static Optional<String> ofHttpResource(String text) {
+        Matcher request = HTTP_REQUEST.matcher(text);
+        if (!request.lookingAt() || ofField(request.group(2)).isPresent()) {
+            return Optional.empty();
+        }
+        String method = request.group(1);
+        boolean isPost = method.equals("POST");
+        boolean statesType = ofField(httpBody(text)).isPresent();
+        Matcher file = HTTP_FILE.matcher(text);
+        if (file.lookingAt()) {
+            return isPost && statesType ? Optional.empty() : Optional.of(method + "_" + file.group(1));
+        }
+        return isPost || statesType ? Optional.empty() : Payloads.statedType(request.group()).filter(method::equals);
+    }
+
+    private static String httpBody(String text) {
+        return text.replaceFirst("(?s)^.*?(?:\r\n\r\n|\\z)", "");
     }
 
     /** The type that a field states. */

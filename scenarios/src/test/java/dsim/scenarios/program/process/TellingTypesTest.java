@@ -53,4 +53,20 @@ class TellingTypesTest {
 
         assertEquals(Optional.of(type), TypeByValue.ofHttpRequest(text));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        PUT_weather.json | PUT /weather.json         | {"type": "rain", "zone": "CET"}
+        GET_weather.json | GET /api/weather.json?a=1 |
+        POST_log.txt     | POST /log.txt             | SOME words
+        PUT              | PUT /part7.bin            | {"zone": "CET"}
+                         | POST /rpc.php             | {"type": "vote"}
+                         | GET /do.cgi?op=commit     |
+                         | PUT /value                | 7
+        """)
+    void namesADocumentByMethodAndPath(@Nullable String type, String request, @Nullable String body) {
+        String text = request + " HTTP/1.1\r\n\r\n" + Strings.nullToEmpty(body);
+
+        assertEquals(Optional.ofNullable(type), TypeByValue.ofHttpResource(text));
+    }
 }
