@@ -69,6 +69,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .deadlines(config -> Deadlines.DEFAULT.withConnect(config.answerWithin()))
                 .client()
                 .revision(2, "a list above its limit and a disconnect after getdata are given their true causes")
+                .revision(3, "a fetch ends when the client first has its block", "fetch.duration")
                 .check(
                         "block-fetched",
                         "every started client has fetched its block; judges these clients; never vacuous",

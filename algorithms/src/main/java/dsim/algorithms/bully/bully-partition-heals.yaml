@@ -22,6 +22,6 @@ faults:
 expect:
   - {eventually: leader-agreed, within: 5s, after: start}
   - {sometimes: two-leaders}
-  - {eventually: leader-agreed, within: 8s, after: heal, says: "All nodes agree on one leader within {value} after the partition ends."}
+  - {eventually: leader-agreed, within: 8s, after: heal, says: "All running nodes agree on one leader within {value} after the partition ends."}
 
 measure: [election.messages, election.duration, election.count]

@@ -37,6 +37,6 @@ faults:
 expect:
   - {always: lower-never-leads}
   - {eventually: leader-agreed, within: 12s, after: clock,
-     says: "After the jump of the clock, all nodes agree on a leader in time."}
+     says: "After the jump of the clock, all running nodes agree on a leader in time."}
 
 measure: [election.messages, election.duration, election.count]

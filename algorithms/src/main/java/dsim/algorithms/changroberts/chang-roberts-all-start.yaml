@@ -2,7 +2,7 @@ scenario: chang-roberts-all-start
 format: 1
 question: >
   Eight processes form a ring in random order, and all start an election at once. How many messages does the algorithm of
-  Chang and Roberts save?
+  Chang and Roberts need?
 expected: >
   A process forwards only ids above its own. It takes from 2n − 1 = 15 ELECTION, if each process is followed by the next higher
   one, to n(n + 1)/2 = 36, if by the next lower one; n·H(n) = 21.7 on average over all placements; and n = 8 COORDINATOR. If all

@@ -207,7 +207,7 @@ public final class Chord implements AlgorithmProvider {
         return hops.value().isEmpty()
                 ? ""
                 : "A lookup takes " + Numbers.significant(hops.value().getAsDouble(), 3)
-                        + " hops on average, without the one to the owner. "
+                        + " hops on average, not counting the last hop to the owner. "
                         + (failures == 0 ? "All lookups find" : Numbers.percent(failures) + " of the lookups miss")
                         + " the owner of the key.";
     }

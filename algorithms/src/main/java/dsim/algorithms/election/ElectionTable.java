@@ -111,7 +111,7 @@ final class ElectionTable implements ReportObserver {
                             ? "It is a false alarm"
                             : (falseAlarms == 1 ? "One" : falseAlarms) + " of the elections "
                                     + (falseAlarms == 1 ? "is a false alarm" : "are false alarms"))
-                    + ": a node misses a leader that is running.";
+                    + ": the leader is still running.";
         }
         return all.stream()
                 .max(Comparator.comparingInt(election -> election.messages.size()))

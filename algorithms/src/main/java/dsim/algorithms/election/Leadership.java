@@ -128,7 +128,7 @@ public final class Leadership implements RoleTracker {
         return holders.stream().anyMatch(node -> status(node).self().equals(id));
     }
 
-    /** A live node that follows a node which does not lead, or none although one leads, as a clause. */
+    /** Describes the first node whose view is wrong: it follows the wrong node or none, or was replaced as leader during a pause. */
     Optional<String> disagreement() {
         for (MemberStatus member : statuses.values()) {
             Optional<ProcessId> leader = member.leader();
@@ -136,6 +136,8 @@ public final class Leadership implements RoleTracker {
                 return Optional.of(member.node().host() + " knows no leader");
             } else if (member.isLive() && leader.isPresent() && ids.contains(leader.get()) && !leads(leader.get())) {
                 return Optional.of(member.node().host() + " follows " + nameOf(leader.get()) + ", which does not lead");
+            } else if (member.paused() && leader.equals(Optional.of(member.self())) && !holders.isEmpty()) {
+                return Optional.of(member.node().host() + " is paused and still thinks that it leads");
             }
         }
         return Optional.empty();

@@ -27,6 +27,6 @@ faults:
   - {at: 30s, crash: leader}
 
 expect:
-  - {eventually: leader-agreed, within: 20s, after: crash, says: "All members agree on a leader within {value} after the crash."}
+  - {eventually: leader-agreed, within: 20s, after: crash, says: "All running members agree on a leader within {value} after the crash."}
 
 measure: [election.messages, election.duration, election.count]

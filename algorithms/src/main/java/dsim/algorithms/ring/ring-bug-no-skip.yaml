@@ -20,5 +20,5 @@ faults:
 
 expect:
   - {eventually: leader-agreed, within: 3s, after: calm,
-     says: "In this run, all nodes agree on a leader in time; 'dsim hunt ring-bug-no-skip' finds the bug."}
+     says: "In this run, all running nodes agree on a leader in time; 'dsim hunt ring-bug-no-skip' finds the bug."}
   - {finally: leader-agreed}

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A command ends with its answer, and its short form fits a terminal. */
 class AnswerTest {
@@ -117,6 +118,34 @@ class AnswerTest {
 
         assertTrue(planned.contains("after the partition ends"), planned);
         assertTrue(random.contains("PASS") && !random.contains("after the partition ends"), random);
+    }
+
+    @Test
+    void namesAPausedNodeThatStillThinksThatItLeads() throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+    stop: {at: 20s}
+    nodes: {p: {run: bully, count: 3}}
+    faults: [{at: 3s, for: 30s, pause: p3}]
+    """);
+
+        assertTrue(brief("run s.yaml", 100).contains("p3 is paused and still thinks"));
+        assertFalse(brief("run s.yaml --set stop.at=50s", 100).contains("still thinks"));
+    }
+
+    @Test
+    void keepsTheTimeOfAFetchWhenTheClientRestartsLater() {
+        Shell shell = Shell.in(directory);
+        String restart = "faults=[{at: 40s, for: 1s, crash: client}]";
+
+        double once = fetchSeconds(shell.run("run", "bitcoin-fetch-lossy", "--json"));
+        double twice = fetchSeconds(shell.run("run", "bitcoin-fetch-lossy", "--json", "--set", restart));
+
+        assertTrue(once > 0 && once < 40);
+        assertEquals(once, twice);
+    }
+
+    private static double fetchSeconds(Shell.Said said) {
+        return JsonMapper.shared().readTree(said.out()).requiredAt("/metrics/fetch.duration").asDouble();
     }
 
     @Test

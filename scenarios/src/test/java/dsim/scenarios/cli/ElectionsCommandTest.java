@@ -118,7 +118,7 @@ class ElectionsCommandTest {
                     Files.readString(directory.resolve("many" + ending)),
                     ending);
         }
-        assertTrue(one.contains(" elections cost exactly what the closed forms say, for each message type"), one);
+        assertTrue(one.contains(" simulated elections cost exactly what the formulas say"), one);
         assertTrue(
                 one.lines()
                         .filter(line -> !line.startsWith("  next "))

@@ -34,8 +34,9 @@ public final class Fetches implements Condition {
             startedAt.putIfAbsent(client, event.timeNanos());
             last = client.host() + " has not fetched its block yet";
         } else if (event.subject() instanceof Fetched fetched) {
-            served.add(client);
-            longestNanos = Math.max(longestNanos, event.timeNanos() - startedAt.getOrDefault(client, 0L));
+            if (served.add(client)) { // after a restart, the client fetches its block again
+                longestNanos = Math.max(longestNanos, event.timeNanos() - startedAt.getOrDefault(client, 0L));
+            }
             last = client.host() + " has block " + fetched.height() + " from "
                     + fetched.peer().host();
         } else if (event.subject() instanceof PeerFailed failed) {
@@ -59,7 +60,7 @@ public final class Fetches implements Condition {
         return last;
     }
 
-    /** The longest time from a client's start until it has its block, in seconds. */
+    /** The longest time from a client's start until it first has its block, in seconds. */
     public Measurement duration() {
         return served.isEmpty()
                 ? Measurement.NONE

@@ -202,7 +202,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                 wrong.isEmpty() ? Status.PASS : Status.FAIL,
                 wrong.isEmpty()
                         ? "all " + Numbers.grouped(all().size())
-                                + " elections cost exactly what the closed forms say, for each message type"
+                                + " simulated elections cost exactly what the formulas say"
                         : wrong.size() + " of " + Numbers.grouped(all().size())
                                 + " elections differ from the closed forms",
                 sections.build(),

@@ -37,9 +37,10 @@ final class GossipAnswer {
                                 : "On average, a message reaches " + Numbers.percent(share) + " of the peers."));
         metric.apply("gossip.hops")
                 .value()
-                .ifPresent(hops -> answer.add("A delivery crosses " + Numbers.significant(hops, 3) + " links and costs "
+                .ifPresent(hops -> answer.add("On average, it crosses " + Numbers.significant(hops, 3)
+                        + " links to reach a peer, which receives "
                         + Numbers.significant(
-                                1 + metric.apply("gossip.redundancy").value().orElse(0), 3) + " copies on average."));
+                                1 + metric.apply("gossip.redundancy").value().orElse(0), 3) + " copies."));
         metric.apply("gossip.detection")
                 .value()
                 .ifPresent(seconds -> answer.add("The slowest detection of a crash by a neighbour takes "
