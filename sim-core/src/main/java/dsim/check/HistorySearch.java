@@ -41,18 +41,39 @@ final class HistorySearch {
         private long end = Long.MAX_VALUE;
         private long endNanos = Long.MAX_VALUE;
         private Optional<String> result = Optional.empty();
+        private boolean hasFailed;
+
+        /** Whether this is a compare-and-set whose comparison has to be explained. */
+        private boolean compares;
 
         Call(Address node, Operation operation, long begin, long beginNanos) {
             this.node = node;
             this.operation = operation;
             this.begin = begin;
             this.beginNanos = beginNanos;
+            this.compares = operation instanceof Operation.CompareAndSet;
         }
 
         void end(long position, long nanos, Optional<String> value) {
             end = position;
             endNanos = nanos;
             result = value;
+        }
+
+        void fail(long position, long nanos) {
+            end(position, nanos, Optional.empty());
+            hasFailed = true;
+        }
+
+        /** Returns a compare-and-set with the same effect, but without its comparison. An order that explains the original explains the copy. */
+        Call withoutComparison() {
+            if (!compares || hasFailed) {
+                return this;
+            }
+            Call copy = unfinished();
+            copy.end(end, endNanos, result);
+            copy.compares = false;
+            return copy;
         }
 
         Call unfinished() {
@@ -83,6 +104,43 @@ final class HistorySearch {
             return operation instanceof Operation.Read;
         }
 
+        /** Whether this is a compare-and-set that was answered with false. */
+        private boolean isDenied() {
+            return operation instanceof Operation.CompareAndSet
+                    && result.filter("false"::equalsIgnoreCase).isPresent();
+        }
+
+        /** Whether an order has to explain why this compare-and-set did not find the expected value. */
+        boolean isMismatch() {
+            return compares && isDenied();
+        }
+
+        boolean mayWrite() {
+            return !isRead() && !isDenied() && !hasFailed;
+        }
+
+        /** Whether the answer says something about the stored value. */
+        boolean hasObserved() {
+            return isFinished() && !hasFailed && (isRead() || compares);
+        }
+
+        /** Whether this call can end with a result. A compare-and-set needs true or false. */
+        boolean accepts(Optional<String> answer) {
+            return !compares
+                    || answer.filter(word -> word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false"))
+                            .isPresent();
+        }
+
+        /** Whether the place of this call in an order depends on the value {@link #sought}. */
+        boolean dependsOnValue() {
+            return hasObserved() || compares && !hasFailed;
+        }
+
+        /** The value that a read has returned, or that a compare-and-set expects. */
+        Optional<String> sought() {
+            return operation instanceof Operation.CompareAndSet cas ? cas.expected() : result;
+        }
+
         Optional<String> result() {
             return result;
         }
@@ -92,28 +150,39 @@ final class HistorySearch {
                 return read.key();
             } else if (operation instanceof Operation.Write write) {
                 return write.key();
+            } else if (operation instanceof Operation.CompareAndSet cas) {
+                return cas.key();
             }
             return ((Operation.Remove) operation).key();
         }
 
-        /** The value after a write or removal. */
+        /** The value that this call tries to store. */
         Optional<String> written() {
+            if (operation instanceof Operation.CompareAndSet cas) {
+                return cas.value();
+            }
             return operation instanceof Operation.Write write ? Optional.of(write.value()) : Optional.empty();
         }
 
         private boolean explains(Optional<String> value) {
-            return !isRead() || result.equals(value);
+            return !dependsOnValue() || sought().equals(value) != isMismatch();
+        }
+
+        private String words() {
+            String key = key().isEmpty() ? "" : " " + key();
+            if (operation instanceof Operation.CompareAndSet cas) {
+                return "cas" + key + " from " + cas.expected().orElse("nothing") + " to "
+                        + cas.value().orElse("nothing")
+                        + result.map(answer -> " -> " + answer).orElse("");
+            } else if (operation instanceof Operation.Write write) {
+                return "write" + key + " = " + write.value();
+            }
+            return isRead() ? "read" + key + " -> " + result.orElse("nothing") : "remove" + key;
         }
 
         @Override
         public String toString() {
-            String key = key().isEmpty() ? "" : " " + key();
-            String what = isRead()
-                    ? "read" + key + " -> " + result.orElse("nothing")
-                    : operation instanceof Operation.Write write
-                            ? "write" + key + " = " + write.value()
-                            : "remove" + key;
-            return node.host() + " " + what
+            return node.host() + " " + words() + (hasFailed ? " -> failed" : "")
                     + (end == Long.MAX_VALUE
                             ? String.format(Locale.ROOT, " (from %.3f s)", beginNanos / 1e9)
                             : String.format(Locale.ROOT, " (%.3f to %.3f s)", beginNanos / 1e9, endNanos / 1e9));
@@ -150,18 +219,39 @@ final class HistorySearch {
 
     private HistorySearch() {}
 
-    /** Leaves out unfinished calls that no read has seen: they can be ordered last, and each would double the search. */
+    /**
+     * Searches a history whose calls are in the order of their begins. Each unfinished write would double the search, so those that
+     * no other call can have noticed are left out.
+     */
     static Result of(ImmutableList<Call> calls) {
-        Set<Optional<String>> seen = calls.stream()
-                .filter(call -> call.isRead() && call.isFinished())
-                .map(Call::result)
-                .collect(ImmutableSet.toImmutableSet());
-        return search(calls.stream()
-                .filter(call -> call.isFinished() || !call.isRead() && seen.contains(call.written()))
-                .collect(ImmutableList.toImmutableList()));
+        Set<Optional<String>> sought =
+                calls.stream().filter(Call::dependsOnValue).map(Call::sought).collect(ImmutableSet.toImmutableSet());
+        boolean hasMismatch = calls.stream().anyMatch(Call::isMismatch);
+        ImmutableList<Call> relevant = calls.stream()
+                .filter(call -> call.hasObserved()
+                        || call.mayWrite() && (call.isFinished() || hasMismatch || sought.contains(call.written())))
+                .collect(ImmutableList.toImmutableList());
+        return search(relevant, predecessors(relevant, sought));
     }
 
-    private static Result search(ImmutableList<Call> calls) {
+    /**
+     * For each call, the index of a call that has to be ordered before it, or -1. Unfinished writes of values that nobody seeks can
+     * only explain a mismatch. One is as good as another for that, so they are tried in the order of their begins.
+     */
+    private static int[] predecessors(ImmutableList<Call> calls, Set<Optional<String>> sought) {
+        int[] predecessors = new int[calls.size()];
+        int latest = -1;
+        for (int i = 0; i < calls.size(); i++) {
+            Call call = calls.get(i);
+            boolean isInterchangeable =
+                    !call.isFinished() && !call.dependsOnValue() && !sought.contains(call.written());
+            predecessors[i] = isInterchangeable ? latest : -1;
+            latest = isInterchangeable ? i : latest;
+        }
+        return predecessors;
+    }
+
+    private static Result search(ImmutableList<Call> calls, int[] predecessors) {
         Entry head = new Entry(-1, false);
         Entry[] ends = new Entry[calls.size()];
         link(head, calls, ends);
@@ -173,8 +263,9 @@ final class HistorySearch {
         while (head.next != head) {
             if (!entry.isEnd) {
                 Call call = calls.get(entry.call);
-                if (call.explains(value)) {
-                    Optional<String> after = call.isRead() ? value : call.written();
+                int predecessor = predecessors[entry.call];
+                if (call.explains(value) && (predecessor < 0 || ordered.get(predecessor))) {
+                    Optional<String> after = call.mayWrite() ? call.written() : value;
                     ordered.set(entry.call);
                     if (visited.add(new Configuration((BitSet) ordered.clone(), after))) {
                         if (visited.size() > CONFIGURATIONS_MAX) {
@@ -190,6 +281,8 @@ final class HistorySearch {
                     ordered.clear(entry.call);
                 }
                 entry = entry.next;
+            } else if (!calls.get(entry.call).isFinished()) { // the remaining calls need not take effect
+                return Result.EXPLAINED;
             } else if (choices.isEmpty()) {
                 return Result.CONTRADICTORY;
             } else { // this call ended, and nothing before its end explains it

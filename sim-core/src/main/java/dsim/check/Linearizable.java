@@ -1,27 +1,23 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks that the {@linkplain Operation operations} of all clients are linearizable: each seems to take effect at one instant
  * between its begin and its end (M. Herlihy, J. Wing, ACM TOPLAS 12(3), 1990). The search is that of {@link HistorySearch}; the
  * keys of a map are searched one by one, since a history is linearizable if it is for each of them. A failure names a smallest
- * set of operations that contradict each other. If there is none, but a search exceeds its limit, the verdict does not hold and
+ * set of operations that contradict each other, and has the time of the last answer among them.
+ * If there is none, but a search exceeds its limit, the verdict does not hold and
  * was {@linkplain Verdict#evaluated evaluated} 0 times.
  */
 public final class Linearizable implements Expectation {
@@ -47,6 +43,9 @@ public final class Linearizable implements Expectation {
     private final Map<Caller, HistorySearch.Call> open = new HashMap<>();
     private long position;
 
+    /** A result of a compare-and-set that was neither true nor false. */
+    private Optional<String> unclearResult = Optional.empty();
+
     /** A check of all operations of a run. */
     public Linearizable(String name, Model model) {
         this.name = name;
@@ -62,9 +61,13 @@ public final class Linearizable implements Expectation {
         Caller caller = new Caller(event.node(), operation.id());
         if (operation instanceof Operation.Done done) {
             HistorySearch.Call call = open.remove(caller);
-            if (call != null) {
+            if (call != null && call.accepts(done.value())) {
                 call.end(position, event.timeNanos(), done.value());
+            } else if (call != null) {
+                unclearResult = Optional.of(done.value().orElse("nothing"));
             }
+        } else if (operation instanceof Operation.Failed) {
+            Optional.ofNullable(open.remove(caller)).ifPresent(call -> call.fail(position, event.timeNanos()));
         } else {
             HistorySearch.Call call = new HistorySearch.Call(event.node(), operation, position, event.timeNanos());
             open.put(caller, call);
@@ -77,9 +80,9 @@ public final class Linearizable implements Expectation {
         return calls.isEmpty();
     }
 
-    /** Whether a read was answered. Without one, every history is linearizable. */
+    /** Whether a read or a compare-and-set was answered. Without one, every history is linearizable. */
     public boolean hasAnsweredRead() {
-        return calls.values().stream().anyMatch(call -> call.isRead() && call.isFinished());
+        return calls.values().stream().anyMatch(HistorySearch.Call::hasObserved);
     }
 
     @Override
@@ -93,8 +96,11 @@ public final class Linearizable implements Expectation {
             HistorySearch.Result result = HistorySearch.of(history);
             isUndecided |= result == HistorySearch.Result.UNDECIDED;
             if (result == HistorySearch.Result.CONTRADICTORY) {
-                ImmutableList<HistorySearch.Call> smallest = smallest(history);
-                HistorySearch.Call last = smallest.get(smallest.size() - 1);
+                ImmutableList<HistorySearch.Call> smallest = SmallestHistory.of(history);
+                HistorySearch.Call last = smallest.reverse().stream()
+                        .filter(HistorySearch.Call::isFinished)
+                        .findFirst()
+                        .orElseThrow();
                 return new Verdict(
                         name,
                         false,
@@ -116,7 +122,12 @@ public final class Linearizable implements Expectation {
                         smallest.stream().map(HistorySearch.Call::begin).collect(ImmutableList.toImmutableList()));
             }
         }
-        if (isUndecided) {
+        if (unclearResult.isPresent()) {
+            return undecided(
+                    endNanos,
+                    "a cas ended with '" + unclearResult.get()
+                            + "'. Let it end with true or false, or give it no end if its result is unknown");
+        } else if (isUndecided) {
             return undecided(endNanos, "undecided: too many operations overlap for the search");
         }
         long answered =
@@ -133,62 +144,5 @@ public final class Linearizable implements Expectation {
 
     private Verdict undecided(long atNanos, String explanation) {
         return Verdict.of(name, false, new Judged(0, "operation"), atNanos, explanation);
-    }
-
-    /** Removes ever smaller parts of a contradictory history, as long as the rest is contradictory. */
-    private static ImmutableList<HistorySearch.Call> smallest(ImmutableList<HistorySearch.Call> history) {
-        ImmutableList<HistorySearch.Call> rest = prefix(history);
-        for (int size = rest.size(); size > 0; size /= 2) {
-            for (int from = 0; from < rest.size(); from += size) {
-                ImmutableList<HistorySearch.Call> smaller = without(rest, from, Math.min(from + size, rest.size()));
-                if (smaller.size() < rest.size() && HistorySearch.of(smaller) == HistorySearch.Result.CONTRADICTORY) {
-                    rest = smaller;
-                    from -= size;
-                }
-            }
-        }
-        return rest.stream()
-                .sorted(Comparator.comparingLong(HistorySearch.Call::end))
-                .collect(ImmutableList.toImmutableList());
-    }
-
-    /**
-     * Removes the reads of a part, and then its writes whose value no remaining read returns. If the rest is contradictory, so
-     * is the whole.
-     */
-    private static ImmutableList<HistorySearch.Call> without(
-            ImmutableList<HistorySearch.Call> calls, int from, int to) {
-        Set<HistorySearch.Call> part = new HashSet<>(calls.subList(from, to));
-        Set<Optional<String>> read = calls.stream()
-                .filter(call -> call.isRead() && !part.contains(call))
-                .map(HistorySearch.Call::result)
-                .collect(ImmutableSet.toImmutableSet());
-        return calls.stream()
-                .filter(call -> !part.contains(call) || !call.isRead() && read.contains(call.written()))
-                .collect(ImmutableList.toImmutableList());
-    }
-
-    /** The calls up to the first end that makes the history contradictory. */
-    private static ImmutableList<HistorySearch.Call> prefix(ImmutableList<HistorySearch.Call> history) {
-        long[] ends =
-                history.stream().mapToLong(HistorySearch.Call::end).sorted().toArray();
-        int consistent = -1;
-        int contradictory = ends.length - 1;
-        while (contradictory - consistent > 1) {
-            int middle = (consistent + contradictory) >>> 1;
-            if (HistorySearch.of(until(history, ends[middle])) == HistorySearch.Result.CONTRADICTORY) {
-                contradictory = middle;
-            } else {
-                consistent = middle;
-            }
-        }
-        return until(history, ends[contradictory]);
-    }
-
-    private static ImmutableList<HistorySearch.Call> until(ImmutableList<HistorySearch.Call> history, long end) {
-        return history.stream()
-                .filter(call -> call.begin() <= end)
-                .flatMap(call -> call.end() <= end ? Stream.of(call) : Stream.of(call.unfinished()))
-                .collect(ImmutableList.toImmutableList());
     }
 }

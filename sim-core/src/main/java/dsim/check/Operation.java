@@ -22,9 +22,19 @@ public sealed interface Operation extends Observation {
     record Remove(long id, String key) implements Operation {}
 
     /**
+     * A compare-and-set begins. It stores {@code value} if the key has the value {@code expected}; an empty one of the two means that the
+     * key has no value.
+     */
+    record CompareAndSet(long id, String key, Optional<String> expected, Optional<String> value) implements Operation {}
+
+    /** An operation ends, and certainly had no effect. Do not emit this after a timeout, because the effect may still come. */
+    record Failed(long id) implements Operation {}
+
+    /**
      * An operation ends.
      *
-     * @param value the result of a read: the value, or empty if there was none
+     * @param value the result of a read: the value, or empty if there was none. The result of a compare-and-set is {@code true}
+     *     or {@code false}, in upper or lower case
      */
     record Done(long id, Optional<String> value) implements Operation {}
 }

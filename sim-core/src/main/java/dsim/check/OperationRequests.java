@@ -27,6 +27,11 @@ final class OperationRequests implements RequestTracker {
             if (request != null && unfinished.remove(request, 1) == 1) {
                 requests.complete(request);
             }
+        } else if (event.subject() instanceof Operation.Failed failed) {
+            ClientRequest request = byOperation.remove(new Caller(event.node(), failed.id()));
+            if (request != null) {
+                requests.refuse(request, "the operation failed");
+            }
         } else if (event.subject() instanceof Operation begun) {
             requests.causeOf(event).ifPresent(request -> {
                 byOperation.put(new Caller(event.node(), begun.id()), request);

@@ -118,6 +118,46 @@ public final class Property {
         }
     }
 
+    /**
+     * A node reports its present state, such as the value of its replica.
+     *
+     * @param key the part of the state that has this value; empty for the whole state
+     */
+    public record HasState(String key, String value, String line) implements Event {
+        public HasState(String key, String value) {
+            this(key, value, "");
+        }
+
+        @Override
+        public String toString() {
+            return "reported the state " + value + (key.isEmpty() ? "" : " for " + key);
+        }
+    }
+
+    /** A node has issued a value that must be unique in the run, such as an identifier. */
+    public record Issued(String value, String line) implements Event {
+        public Issued(String value) {
+            this(value, "");
+        }
+
+        @Override
+        public String toString() {
+            return "issued " + value;
+        }
+    }
+
+    /** A node is the leader of a term. */
+    public record Elected(String term, String line) implements Event {
+        public Elected(String term) {
+            this(term, "");
+        }
+
+        @Override
+        public String toString() {
+            return "led term " + term;
+        }
+    }
+
     /** No two decisions for a key differ, not even those of one node before and after a restart. */
     public static Condition agreement() {
         return new Agreement();
@@ -139,5 +179,23 @@ public final class Property {
     /** No lock ever has two holders. A crash releases the locks of its node; a pause does not. */
     public static Condition mutualExclusion() {
         return new MutualExclusion();
+    }
+
+    /**
+     * The last states of all running members are equal, key by key. A paused member is not compared, and a restarted member has to
+     * report its state again. This is false while an update is on its way, so it suits {@link Finally} and {@link Eventually}.
+     */
+    public static Condition sameState(Collection<Address> members) {
+        return new SameState(ImmutableSet.copyOf(members));
+    }
+
+    /** No value is issued twice, not even by one node before and after a restart. */
+    public static Condition unique() {
+        return new Unique();
+    }
+
+    /** No two nodes lead in the same term. This is vacuous until two of the members have started, and a term has had a leader. */
+    public static Condition oneLeaderPerTerm(Collection<Address> members) {
+        return new OneLeaderPerTerm(ImmutableSet.copyOf(members));
     }
 }

@@ -58,7 +58,7 @@ final class ProgramChecks {
             ProgramChecks::check);
 
     private static final ImmutableSet<String> TRUE_AT_FIRST =
-            ImmutableSet.of("agreement", "same-order", "mutual-exclusion");
+            ImmutableSet.of("agreement", "same-order", "mutual-exclusion", "unique", "one-leader-per-term");
 
     private ProgramChecks() {}
 
@@ -140,6 +140,9 @@ final class ProgramChecks {
         } else if (TRUE_AT_FIRST.contains(check.name()) && !kind.equals("always")) {
             return Optional.of("'" + check.name()
                     + "' is true before anything has happened: write 'always' in place of '" + kind + "'");
+        } else if (check.name().equals("same-state") && kind.equals("always")) {
+            return Optional.of(
+                    "'same-state' is false while an update is on its way: write 'finally' in place of 'always'");
         }
         return Optional.empty();
     }

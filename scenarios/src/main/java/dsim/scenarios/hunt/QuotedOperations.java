@@ -65,6 +65,8 @@ final class QuotedOperations implements TraceSink {
             return ("write " + write.key()).strip() + " = " + write.value();
         } else if (operation instanceof Operation.Read read) {
             return ("read " + read.key()).strip();
+        } else if (operation instanceof Operation.CompareAndSet cas) {
+            return ("cas " + cas.key()).strip();
         }
         return ("remove " + ((Operation.Remove) operation).key()).strip();
     }

@@ -23,6 +23,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         private String shown = "";
         private String decision = "";
         private String delivery = "";
+        private String state = "";
         private String end = "";
         private boolean hasRaised;
     }
@@ -68,6 +69,10 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         } else if (observation instanceof Property.Delivered) {
             facts.delivery = observation.toString();
             return " has " + observation;
+        } else if (observation instanceof Property.HasState has) {
+            facts.state = (has.key().isEmpty() ? "state " : has.key() + " = ") + has.value();
+        } else if (observation instanceof Property.Issued) {
+            return " has " + observation;
         } else if (observation instanceof Property.Acquired acquired) {
             facts.locks.add(acquired.lock());
             return " has " + observation;
@@ -93,7 +98,8 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
                 })
                 .orElse("");
         String holding = facts.locks.isEmpty() ? "" : "holds " + String.join(", ", facts.locks);
-        List<String> parts = new ArrayList<>(List.of(following, holding, facts.decision, facts.delivery, facts.end));
+        List<String> parts =
+                new ArrayList<>(List.of(following, holding, facts.decision, facts.delivery, facts.state, facts.end));
         parts.removeIf(String::isEmpty);
         Appearance plain = Appearance.of(facts.shown.isEmpty() ? String.join(", ", parts) : facts.shown);
         Appearance appearance = leader.map(plain::pointer).orElse(plain).share(holding.isEmpty() ? 0 : 1);

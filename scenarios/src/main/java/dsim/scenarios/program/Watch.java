@@ -123,6 +123,9 @@ public final class Watch {
             case ID -> Optional.of(new ProgramObservation.HasId(value));
             case SHOW -> Optional.of(new ProgramObservation.Shows(value));
             case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
+            case TERM -> Optional.of(new Property.Elected(value, line));
+            case STATE -> Optional.of(new Property.HasState(key, value, line));
+            case UNIQUE -> Optional.of(new Property.Issued(value, line));
             case DECIDE -> {
                 Property.Decided decision = new Property.Decided(key, value, line);
                 yield Optional.of(isOfThread(op) ? new Property.DecidedBy(op, decision) : decision);
@@ -141,13 +144,11 @@ public final class Watch {
             }
             case BEGIN -> {
                 open.put(op, ++operations);
-                yield Optional.of(
-                        value.equals(WatchRule.GET)
-                                ? new Operation.Read(operations, key)
-                                : put(key, details.getOrDefault(WatchRule.Key.VALUE, "")));
+                yield Optional.of(begin(value, key, details));
             }
             case END -> Optional.ofNullable(open.remove(op)).map(id -> new Operation.Done(id, stored(value)));
-            case KEY, VALUE, OP -> throw new AssertionError("no fact: " + fact);
+            case FAIL -> Optional.ofNullable(open.remove(op)).map(Operation.Failed::new);
+            case KEY, EXPECTED, VALUE, OP -> throw new AssertionError("no fact: " + fact);
         };
     }
 
@@ -156,7 +157,14 @@ public final class Watch {
         return !op.isEmpty() && config.edition().isAtLeast(ProgramSettings.Edition.THIRD);
     }
 
-    private Operation put(String key, String value) {
+    private Operation begin(String kind, String key, Map<WatchRule.Key, String> details) {
+        String value = details.getOrDefault(WatchRule.Key.VALUE, "");
+        if (kind.equals(WatchRule.GET)) {
+            return new Operation.Read(operations, key);
+        } else if (kind.equals(WatchRule.CAS)) {
+            return new Operation.CompareAndSet(
+                    operations, key, stored(details.getOrDefault(WatchRule.Key.EXPECTED, "")), stored(value));
+        }
         return stored(value).isPresent()
                 ? new Operation.Write(operations, key, value)
                 : new Operation.Remove(operations, key);

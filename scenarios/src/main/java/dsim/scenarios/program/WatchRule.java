@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -30,6 +31,7 @@ public record WatchRule(
     static final String OTHER = "other";
     static final String PUT = "put";
     static final String GET = "get";
+    static final String CAS = "cas";
 
     private static final Pattern GROUP = Pattern.compile("\\$([0-9])");
     private static final Pattern OF_MESSAGE = Pattern.compile("\\$([0-9]|sender|receiver)");
@@ -60,21 +62,27 @@ public record WatchRule(
     public enum Key {
         ID("identity of this node, such as $1"),
         LEADER("self, other, none, or an identity such as $1 or $sender"),
+        TERM("beside 'leader: self', the term that the node leads"),
+        STATE("the present state of the node, such as the value of its replica"),
+        UNIQUE("a value that no node may report again"),
         DECIDE("the value that the node has decided"),
         DELIVER("the message that the node has delivered"),
         RELEASE("the lock that the node has released"),
         ACQUIRE("the lock that the node has acquired"),
-        BEGIN("the operation that begins: put or get"),
-        END("an operation ends; the value that a get has read, or none"),
+        BEGIN("the operation that begins: put, get or cas"),
+        END("an operation ends; the value that a get has read, or none; for a cas, true or false"),
+        FAIL("true: an operation ends, and certainly had no effect"),
         SHOW("the label of the node in the player, such as 'term $1'"),
-        KEY("what a decision or an operation is about", DECIDE, BEGIN),
-        VALUE("the value that a put writes", BEGIN),
+        KEY("what a decision, a state or an operation is about", DECIDE, STATE, BEGIN),
+        EXPECTED("the value that a cas expects, or none", BEGIN),
+        VALUE("the value that a put or a cas writes", BEGIN),
         OP(
                 "distinguishes the threads or concurrent operations of one node",
                 DECIDE,
                 DELIVER,
                 BEGIN,
                 END,
+                FAIL,
                 ACQUIRE,
                 RELEASE);
 
@@ -113,16 +121,10 @@ public record WatchRule(
                     key,
                     quoted(key.detailOf.stream()));
         }
-        Template begin = values.get(Key.BEGIN);
-        if (begin != null) {
-            checkArgument(
-                    begin.text().equals(PUT) || begin.text().equals(GET),
-                    "'begin' is put or get, not '%s'",
-                    begin.text());
-            checkArgument(
-                    begin.text().equals(PUT) == values.containsKey(Key.VALUE),
-                    "a put needs a 'value', and a get has none: 'end' gives what it has read");
-        }
+        checkOperation(values);
+        checkArgument(
+                !values.containsKey(Key.TERM) || new Template(SELF).equals(values.get(Key.LEADER)),
+                "'term' belongs to a rule with 'leader: self'");
         checkArgument(
                 content.isEmpty() || source != Source.LINE, "'content' belongs to a rule with 'sends' or 'receives'");
         LinePattern grouped = content.orElse(pattern);
@@ -134,6 +136,27 @@ public record WatchRule(
                                 .orElse("'" + (content.isPresent() ? "content" : source) + "' has no group for "
                                         + group.group() + ": mark one with parentheses"));
             }
+        }
+    }
+
+    private static void checkOperation(ImmutableMap<Key, Template> values) {
+        Template begin = values.get(Key.BEGIN);
+        if (begin != null) {
+            String kind = begin.text();
+            checkArgument(List.of(PUT, GET, CAS).contains(kind), "'begin' is put, get or cas, not '%s'", kind);
+            checkArgument(
+                    kind.equals(GET) != values.containsKey(Key.VALUE),
+                    "a put or a cas needs a 'value', and a get has none: 'end' gives what it has read");
+            checkArgument(
+                    kind.equals(CAS) == values.containsKey(Key.EXPECTED),
+                    "a cas needs 'expected', the value that it compares with; a put or a get has none");
+        }
+        Template fail = values.get(Key.FAIL);
+        if (fail != null) {
+            checkArgument(fail.text().equalsIgnoreCase("true"), "write 'fail: true', not 'fail: %s'", fail.text());
+            checkArgument(
+                    !values.containsKey(Key.END),
+                    "an operation either ends or fails: write one rule with 'end', and another with 'fail'");
         }
     }
 
@@ -172,16 +195,14 @@ public record WatchRule(
 
     private ImmutableMap<Key, String> filled(
             Pattern reference, Function<Template, String> expand, UnaryOperator<String> value) {
-        return ImmutableMap.copyOf(Maps.transformValues(
-                values,
-                template -> reference
-                        .matcher(expand.apply(template))
-                        .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))));
+        return ImmutableMap.copyOf(Maps.transformValues(values, template -> reference
+                .matcher(expand.apply(template))
+                .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))));
     }
 
     /**
      * The kinds of facts that a check may depend on, such as {@code acquire} or {@code leader self}. Rules for several wordings give
-     * the same kind. A program need not say that it knows no leader.
+     * the same kind. A program need not say that it knows no leader, and no operation has to fail.
      */
     ImmutableSet<String> kinds() {
         ImmutableSet.Builder<String> kinds = ImmutableSet.builder();
@@ -190,6 +211,7 @@ public record WatchRule(
                 kinds.add(key + " " + value.text());
             } else if (key.isFact()
                     && key != Key.SHOW
+                    && key != Key.FAIL
                     && !(key == Key.LEADER && value.text().equals(NONE))) {
                 kinds.add(key.toString());
             }

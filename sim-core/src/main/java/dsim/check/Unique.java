@@ -1,0 +1,27 @@
+package dsim.check;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** See {@link Property#unique}. */
+final class Unique extends SafetyCondition {
+
+    private final Map<String, Evidence> firstByValue = new HashMap<>();
+
+    Unique() {
+        super("value", "there was no second one");
+    }
+
+    @Override
+    void judge(Evidence now) {
+        if (now.event() instanceof Property.Issued issued) {
+            count();
+            Evidence first = firstByValue.putIfAbsent(issued.value(), now);
+            if (first != null) {
+                contradict(first, now, first + ", and then " + now);
+            } else if (firstByValue.size() > 1) {
+                compared();
+            }
+        }
+    }
+}
