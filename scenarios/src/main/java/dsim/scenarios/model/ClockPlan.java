@@ -2,6 +2,7 @@ package dsim.scenarios.model;
 
 import dsim.algorithm.Range;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The clock errors of a group. Each node draws its own values from the seed.
@@ -9,5 +10,12 @@ import java.time.Duration;
  * @param offset the offset from true time at the start; positive if the clock is ahead
  * @param driftPpb the drift in parts per billion, above -1e9 and at most 1e9; positive if the clock is fast
  * @param noise the maximum random error of a reading, in either direction; not negative
+ * @param year the years from which the seed draws the true time at the start, once for all nodes; empty: 1 January 2000
  */
-public record ClockPlan(Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise) {}
+public record ClockPlan(Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise, Optional<Range<Integer>> year) {
+
+    /** Clocks that begin on 1 January 2000. */
+    public ClockPlan(Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise) {
+        this(offset, driftPpb, noise, Optional.empty());
+    }
+}

@@ -3,8 +3,10 @@ package dsim.scenarios.run;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.math.LongMath;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.Range;
 import dsim.network.LinkSelector;
 import dsim.network.Network;
 import dsim.network.NodeSet;
@@ -164,8 +166,21 @@ public final class NodeTable {
     NodeClock clock(Address node, ClockPlan plan) {
         Rng rng = rng("clock", node);
         return new NodeClock(
-                rng.between(plan.offset().low(), plan.offset().high()).toNanos(),
+                LongMath.saturatedAdd(
+                        rng.between(plan.offset().low(), plan.offset().high()).toNanos(),
+                        plan.year().map(this::nanosUntilMomentIn).orElse(0L)),
                 rng.between(plan.driftPpb().low(), plan.driftPpb().high()),
                 rng.between(plan.noise().low(), plan.noise().high()).toNanos());
+    }
+
+    /** The time from the start of 2000 to a random second of these years. Every node draws the same second. */
+    private long nanosUntilMomentIn(Range<Integer> years) {
+        Rng rng = new Rng(StreamKey.of(scenario.seed(), "year"));
+        return rng.between(secondsUntil(years.low()), secondsUntil(years.high() + 1) - 1) * 1_000_000_000;
+    }
+
+    /** The seconds from the start of 2000 to the start of a year. Between 1901 and 2099, every fourth year is a leap year. */
+    private static long secondsUntil(int year) {
+        return (365L * (year - 2000) + Math.floorDiv(year - 1997, 4)) * 86_400;
     }
 }
