@@ -1,7 +1,7 @@
 """Calls `check(run)` of a user's file: `call_checker.py FILE`, with the run in `run.json` beside this script.
 
-The bytes of the messages follow each other in `data`. It writes `answer` there: a line for the whole check and one for
-each duty, as Duty.java reads them. If the checker has a defect, it writes what has happened, and exits with 3.
+The bytes of the messages follow each other in `data`. It writes `answer` there: a JSON list with the whole check and
+then each duty, as Duty.java reads them. If the checker has a defect, it writes what has happened, and exits with 3.
 """
 
 from __future__ import annotations
@@ -60,13 +60,20 @@ class _Failure(AssertionError):
     verdict: _Verdict
 
 
-class Fault(NamedTuple):
-    """A fault that has begun. `end` is None if it has no duration; `nodes` is empty for a fault of links."""
-
+class _Fault(NamedTuple):
     time: float
     end: float | None
     text: str
     nodes: list[str]
+
+
+class Fault(_Fault):
+    """A fault that has begun. `end` is None if it has no duration; `nodes` is empty for a fault of links.
+
+    `kind` is its key in the scenario, such as `crash`. Checkers may unpack the other four fields.
+    """
+
+    kind = ""
 
 
 class Run:
@@ -76,10 +83,10 @@ class Run:
         for at, arrived, *rest, size in data["messages"]:
             self.messages.append(Message(at / 1e9, None if arrived < 0 else arrived / 1e9, *rest))
             self.messages[-1].data = content.read(size)
-        self.faults = [
-            Fault(at / 1e9, None if lasting < 0 else (at + lasting) / 1e9, text, nodes)
-            for at, lasting, text, nodes in data["faults"]
-        ]
+        self.faults = []
+        for at, lasting, text, nodes, kind in data["faults"]:
+            self.faults.append(Fault(at / 1e9, None if lasting < 0 else (at + lasting) / 1e9, text, nodes))
+            self.faults[-1].kind = kind
         self.nodes = list(data["nodes"])
         self.commands = {node: place["command"] for node, place in data["nodes"].items()}
         self.cells: dict[str, str] = data["cells"]
@@ -171,17 +178,22 @@ def _worst(verdicts: list[_Verdict]) -> _Verdict:
     )
 
 
-def _line(name: str, points: float, verdict: _Verdict) -> str:
-    nanos = "" if verdict.time is None else round(verdict.time * 1e9)
-    fields = "", name, f"{points:.6f}", verdict.status, verdict.reason, nanos, " ".join(verdict.nodes)
-    return "\t".join(map(_plain, fields))
+def _record(name: str, points: float, verdict: _Verdict) -> dict[str, object]:
+    return {
+        "name": name,
+        "points": f"{points:.6f}",
+        "status": verdict.status,
+        "reason": _plain(verdict.reason),
+        "atNanos": None if verdict.time is None else round(verdict.time * 1e9),
+        "nodes": _plain(" ".join(verdict.nodes)).split(),
+    }
 
 
 def _judged(run: Run, rest: _Verdict) -> str:
     """The check is as bad as its worst part."""
     parts = [each._replace(reason=f"{name}: {each.reason}") for name, (_, each) in run._duties.items()]
-    whole = _line("", 0, _worst([*parts, rest]))
-    return "\n".join([whole, *(_line(name, *duty) for name, duty in run._duties.items())])
+    whole = _record("", 0, _worst([*parts, rest]))
+    return json.dumps([whole, *(_record(name, *duty) for name, duty in run._duties.items())], ensure_ascii=False)
 
 
 def _call(file: str, run: Run) -> tuple[int, str]:

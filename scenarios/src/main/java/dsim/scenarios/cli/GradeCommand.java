@@ -175,7 +175,7 @@ final class GradeCommand implements Callable<Integer> {
                         marks,
                         new Percent(console, "pages", marks.size()),
                         interruption,
-                        mark -> Optional.of(pages.of(mark)))) {
+                        mark -> mark.submission().hasFolder() ? Optional.of(pages.of(mark)) : Optional.empty())) {
                     pages.write(each);
                     links.put(each.student(), each.name());
                 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
@@ -40,9 +41,18 @@ final class StudentFolders {
         this.console = console;
         this.file = file;
         this.overrides = overrides;
-        this.list = list;
+        this.list = list.values().isEmpty() ? list : list.withGroups(groupsIn(console, file, overrides));
         this.source = new ScenarioSource(console);
         this.groups = new StudentGroups(console.directory(), file, reference);
+    }
+
+    private static Set<String> groupsIn(Console console, String file, Overrides overrides) {
+        Set<String> names = new LinkedHashSet<>();
+        new ScenarioReader(console.algorithms()).read(file, new StudentFiles(console.directory(), "."), overrides, tree -> {
+            names.addAll(tree.mappingsIn("nodes").keySet());
+            return tree;
+        });
+        return names;
     }
 
     /** A student has the name of the folder; where two have the same, all have its path. */
@@ -59,10 +69,12 @@ final class StudentFolders {
             console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
         }
         if (list.values().isEmpty() && !list.cells().isEmpty()) {
-            console.report("the class list changes no value of the scenario, so only checkers see its cells."
+            console.report("the class list changes no value of the scenario, so only checkers and drawn numbers use its cells."
                     + " A value is a cell PATH=VALUE, or one in a column such as nodes.p.python");
         }
-        return students;
+        Submission usual = Iterables.find(students, each -> list.of(each.student()).isEmpty(), students.get(0));
+        return Stream.concat(students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
+                .toList();
     }
 
     private String nameOf(Path folder) {
@@ -85,16 +97,20 @@ final class StudentFolders {
             return List.of(folder);
         }
         try (Stream<Path> entries = Files.list(real)) {
-            List<String> names = entries.filter(Files::isDirectory)
-                    .map(entry -> String.valueOf(entry.getFileName()))
+            List<String> all = entries.map(entry -> String.valueOf(entry.getFileName()))
                     .filter(name -> !name.matches("\\..*|__\\w+|dsim-(runs|sweeps)"))
                     .sorted()
                     .toList();
+            List<String> names = all.stream().filter(name -> Files.isDirectory(real.resolve(name))).toList();
             boolean isClass = names.stream()
-                    .anyMatch(name -> !list.of(name).isEmpty()
+                    .anyMatch(name -> list.has(name)
                             || read(name, normalized(folder.resolve(name)))
                                     .lack()
                                     .isEmpty());
+            if (isClass && names.size() < all.size()) {
+                console.report("not graded, because each student needs a folder in '" + folder + "': "
+                        + String.join(", ", Iterables.filter(all, name -> !names.contains(name))));
+            }
             return isClass ? Lists.transform(names, name -> normalized(folder.resolve(name))) : List.of(folder);
         } catch (IOException e) {
             throw new UsageException("'" + folder + "' cannot be read: " + IoErrors.of(e));
@@ -122,7 +138,7 @@ final class StudentFolders {
             throw new UsageException(
                     "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");
         }
-        return Submission.of(student, folder, reading, ofStudent, loader.lack());
+        return Submission.of(student, folder, reading, ofStudent, list.cellsOf(student), loader.lack());
     }
 
     private Overrides overridesOf(String student) {

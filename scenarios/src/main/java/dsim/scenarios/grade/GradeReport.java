@@ -56,7 +56,11 @@ public record GradeReport(
      * @param pages the names of the files beside the report, by student
      */
     public Document ofClass(List<Mark> marks, int students, Map<String, String> pages) {
-        Multiset<Mark.Result> results = ImmutableMultiset.copyOf(Lists.transform(marks, Mark::result));
+        Multiset<Mark.Result> results = marks.stream()
+                .filter(mark -> mark.submission().hasFolder())
+                .map(Mark::result)
+                .collect(ImmutableMultiset.toImmutableMultiset());
+        int absent = marks.size() - results.size();
         int passed = results.count(Mark.Result.PASSED);
         int open = results.count(Mark.Result.OPEN);
         List<Section> sections = new ArrayList<>();
@@ -90,13 +94,14 @@ public record GradeReport(
         return new Document(
                 "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
                 status(results, marks.size() < students),
-                passed + " of " + Numbers.counted(marks.size(), "student") + " passed"
+                passed + " of " + Numbers.counted(results.size(), "student") + " passed"
                         + (open > 0 ? ", " + open + " open" : "")
+                        + (absent > 0 ? "; " + absent + " more without a folder" : "")
                         + (marks.size() < students
                                 ? "; interrupted before the other " + (students - marks.size())
                                 : ""),
                 ImmutableList.copyOf(sections),
-                Optional.of(points.addTo(data(marks)).build()),
+                Optional.of(DistinctNames.ofColumns(withCells(points.addTo(data(marks)), marks).build())),
                 ImmutableList.of());
     }
 
@@ -200,11 +205,11 @@ public record GradeReport(
             case PASSED -> exits;
             case VARIED -> kind + ": " + mark.varied().orElseThrow() + alsoExits;
             case FAILED_CHECK ->
-                String.join(", ", mark.checks()) + share(mark.failedRuns().size(), mark) + need + alsoExits;
+                String.join(", ", mark.checks().values()) + share(mark.failedRuns().size(), mark) + need + alsoExits;
             case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
                 kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + need + alsoExits;
             case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + need + alsoExits;
-            case NO_PROGRAM, OTHER_FILES, BROKEN, NOT_STARTED -> kind.toString();
+            case NO_FOLDER, NO_PROGRAM, OTHER_FILES, BROKEN, NOT_STARTED -> kind.toString();
         };
     }
 
@@ -234,7 +239,7 @@ public record GradeReport(
                         mark -> mark.result() == Mark.Result.PASSED
                                 ? ""
                                 : mark.finding().kind())
-                .words("checks", "checks", mark -> String.join("; ", mark.checks()))
+                .words("checks", "checks", mark -> String.join("; ", mark.checks().values()))
                 .numbers("seeds", "seeds", mark -> mark.runs().size())
                 .numbers(
                         "failedSeeds", "failed seeds", mark -> mark.failedRuns().size())
@@ -250,6 +255,15 @@ public record GradeReport(
                         "needs",
                         mark -> mark.need().map(need -> keys(need.variations())).orElse(""))
                 .words("passesWithout", "passes without", mark -> mark.need().map(Mark.Need::passesWithout));
+    }
+
+    /** Adds the other columns of the class list. */
+    private static Table.Columns<Mark> withCells(Table.Columns<Mark> data, List<Mark> marks) {
+        marks.stream()
+                .flatMap(mark -> mark.submission().cells().keySet().stream())
+                .distinct()
+                .forEach(name -> data.words("cell " + name, name, mark -> mark.submission().cells().getOrDefault(name, "")));
+        return data;
     }
 
     /**

@@ -4,6 +4,7 @@ import com.google.common.base.Stopwatch;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.document.Status;
 import dsim.random.Seed;
@@ -13,6 +14,7 @@ import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.hunt.Minimizer;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -115,17 +118,16 @@ public final class Grading {
 
     /** What fails only with variations, or else why only they keep a student from passing. */
     private Optional<Mark.Varied> worsening(Mark plain, Mark varied) {
-        List<String> further = new ArrayList<>(varied.checks());
-        further.removeAll(plain.checks());
+        Map<Duty.Id, String> further = Maps.difference(varied.checks(), plain.checks()).entriesOnlyOnLeft();
         for (int i = 0; i < varied.runs().size(); i++) {
             GradedRun run = varied.runs().get(i);
-            for (RunSummary.Failure failure : varied.failedIn(run)) {
-                if (further.contains(failure.check())) {
+            for (CheckResult failure : varied.failedIn(run)) {
+                if (further.containsKey(failure.id())) {
                     ImmutableList<Variation> needed =
-                            needed(varied, i, single -> single.checks().contains(failure.check()));
-                    String observed = "seed " + run.seed() + ": " + failure.check() + ": " + failure.says();
+                            needed(varied, i, single -> single.checks().containsKey(failure.id()));
+                    String observed = "seed " + run.seed() + ": " + failure.name() + ": " + failure.says();
                     return Optional.of(new Mark.Varied(
-                            String.join(", ", further),
+                            String.join(", ", further.values()),
                             run.nouns(needed),
                             new Mark.Finding(Mark.Kind.FAILED_CHECK, i, observed),
                             varied.variations()));
@@ -244,11 +246,13 @@ public final class Grading {
         RunResult result = ScenarioRun.evaluate(aimed, events, incidents, endings, duties, limit);
         limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         int planned = scenario.faults().entries().size();
-        GradedRun run = GradedRun.of(
-                result,
+        GradedRun run = new GradedRun(
+                RunSummary.of(result),
                 Evidence.of(result, planned, endings),
                 incidents.first(),
-                duties.of(result, submission.checksWithPoints(), planned));
+                CheckResult.in(result),
+                duties.of(result, submission.checksWithPoints(), planned),
+                incidents.idleRules());
         if (run.failure(ScenarioRun.NOT_STOPPED).isPresent()) {
             throw new RunStoppedException("interrupted");
         }
@@ -260,12 +264,12 @@ public final class Grading {
         if (known.add(key + seed) && kept.isPresent()) {
             reused++;
         }
-        return kept.map(GradedRun::new);
+        return kept.flatMap(summary -> journal.details(key, seed).map(json -> RunDetails.parse(summary, json)));
     }
 
     private synchronized GradedRun keep(String key, GradedRun run) {
         try {
-            journal.keep(key, run.summary());
+            journal.keep(key, run.summary(), RunDetails.json(run));
             return run;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,6 +1,7 @@
 package dsim.scenarios.grade;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
@@ -10,6 +11,7 @@ import dsim.trace.TraceEvent;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -17,8 +19,8 @@ import java.util.regex.Pattern;
 /** Notices the programs of a run that end with an error or raise an exception, and whose they are. */
 final class Incidents implements StepListener {
 
-    /** Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have spoilt. Python 3.12 accepts more f-strings. */
-    private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error(?!: f-string)");
+    /** Defects of the source. Other exceptions depend on values, which the command line or a built-in host may have spoilt. */
+    private static final Pattern DEFECT = Pattern.compile("(?:Syntax|Indentation|Tab|Name)Error");
 
     /** Many programs reject their command line with status 0. */
     private static final Pattern USAGE = Pattern.compile("(?i)\\busage\\b|argument");
@@ -31,6 +33,8 @@ final class Incidents implements StepListener {
     private final Set<Address> showUsage = new HashSet<>();
     private final Map<GradedRun.Note, String> first = new EnumMap<>(GradedRun.Note.class);
 
+    private final Set<Address> needNewerVersion = new HashSet<>();
+    private ImmutableList<String> idleRules = ImmutableList.of();
     private boolean hasSwitchedThreads;
 
     Incidents(ImmutableSet<Address> ofTeacher) {
@@ -57,7 +61,8 @@ final class Incidents implements StepListener {
                 && (exited.status() != 0 || showUsage.contains(node) && isAtStart(node, event.timeNanos()))) {
             first.putIfAbsent(
                     kindOfExit(node, event.timeNanos()),
-                    node.host() + " exited with status " + exited.status() + lastWords(node));
+                    node.host() + " exited with status " + exited.status() + lastWords(node)
+ + (needNewerVersion.contains(node) ? "; it needs Python 3.12 or later" : ""));
         }
     }
 
@@ -74,6 +79,20 @@ final class Incidents implements StepListener {
         }
     }
 
+    @Override
+    public void onNewerSyntax(Address node) {
+        needNewerVersion.add(node);
+    }
+
+    @Override
+    public void onIdleRules(List<String> warnings) {
+        idleRules = ImmutableList.copyOf(warnings);
+    }
+
+    ImmutableList<String> idleRules() {
+        return idleRules;
+    }
+
     private GradedRun.Note kindOfExit(Address node, long atNanos) {
         if (ofTeacher.contains(node)) {
             return GradedRun.Note.TEACHER;
@@ -83,6 +102,7 @@ final class Incidents implements StepListener {
         return lastWords.get(node) instanceof ProgramObservation.Raised raised
                         && DEFECT.matcher(raised.exception()).lookingAt()
                         && !showUsage.contains(node)
+                        && !needNewerVersion.contains(node)
                 ? GradedRun.Note.BROKEN
                 : GradedRun.Note.NOT_STARTED;
     }

@@ -56,7 +56,7 @@ final class JudgedDuties implements Duty.Listener {
                     : duty.judged(Status.PASS, "");
         }
         return new Duty(
-                verdict.name(),
+                duty.id(),
                 duty.name(),
                 duty.points(),
                 Status.FAIL,

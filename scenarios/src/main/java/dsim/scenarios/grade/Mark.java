@@ -2,14 +2,15 @@ package dsim.scenarios.grade;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import dsim.document.Status;
 import dsim.scenarios.hunt.Evidence;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.study.RunSummary;
 import dsim.sim.socket.ProgramException;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,7 @@ public record Mark(
     /** Why a student has a result. */
     public enum Kind {
         PASSED(Result.PASSED, "passed"),
+        NO_FOLDER(Result.OPEN, "no folder"),
         NO_PROGRAM(Result.FAILED, "missing file"),
         OTHER_FILES(Result.OPEN, "missing file"),
         BROKEN(Result.FAILED, "did not start"),
@@ -124,7 +126,7 @@ public record Mark(
         ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
         return submission
                 .lack()
-                .map(lack -> new Finding(lack.hasPrograms() ? Kind.OTHER_FILES : Kind.NO_PROGRAM, 0, lack.text()))
+                .map(lack -> new Finding(lack.kind(), 0, lack.text()))
                 .or(() -> first(Kind.BROKEN, run -> run.cause(GradedRun.Note.BROKEN)))
                 .or(() -> first(Kind.NOT_STARTED, run -> run.cause(GradedRun.Note.NOT_STARTED)))
                 .or(() -> first(Kind.ENDLESS, run -> run.failure(ScenarioRun.WITHIN_LIMITS)))
@@ -140,7 +142,7 @@ public record Mark(
                 .or(() -> first(
                         Kind.OTHER_WORDING,
                         run -> hasOtherWording && run.summary().outcome() != Status.PASS
-                                ? Optional.of(String.join("; ", run.warnings()))
+                                ? Optional.of(String.join("; ", run.summary().warnings()))
                                 : Optional.empty()))
                 .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
                 .or(this::calm)
@@ -178,7 +180,7 @@ public record Mark(
         return Optional.of(run.ownFailures(hasOtherWording))
                 .filter(failures -> !failures.isEmpty())
                 .map(failures -> Stream.concat(
-                                failures.stream().flatMap(run::byDuty).map(each -> each.check() + ": " + each.says()),
+                                failures.stream().flatMap(run::byDuty).map(each -> each.name() + ": " + each.says()),
                                 run.note(GradedRun.Note.GAVE_UP)
                                         .map(Stream::of)
                                         .orElseGet(() -> run.hints().limit(2)))
@@ -228,17 +230,15 @@ public record Mark(
         return runs.stream().filter(run -> exit(run).isPresent()).count();
     }
 
-    /** The duties, and the checks without duties, that have failed with any seed. */
-    List<String> checks() {
+    /** The names of the duties, and of the checks without duties, that have failed with any seed. */
+    ImmutableMap<Duty.Id, String> checks() {
         return failedRuns().stream()
                 .flatMap(run -> failedIn(run).stream())
-                .map(RunSummary.Failure::check)
-                .distinct()
-                .toList();
+                .collect(ImmutableMap.toImmutableMap(CheckResult::id, CheckResult::name, (first, later) -> first));
     }
 
-    /** The same for one run, with their reasons. */
-    List<RunSummary.Failure> failedIn(GradedRun run) {
+    /** The duties, and the checks without duties, that have failed in one run. */
+    List<CheckResult> failedIn(GradedRun run) {
         return run.ownFailures(hasOtherWording()).stream().flatMap(run::byDuty).toList();
     }
 

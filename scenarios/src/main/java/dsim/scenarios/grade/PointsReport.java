@@ -32,7 +32,7 @@ final class PointsReport {
                 .numbers("", "points", mark -> Duty.shown(of(mark).points(Status.PASS)))
                 .numbers("", "open", mark -> Duty.shown(of(mark).points(Status.VACUOUS)))
                 .numbers("", "of", mark -> Duty.shown(of(mark).possible()));
-        return withDuties(table).build();
+        return DistinctNames.ofColumns(withDuties(table).build());
     }
 
     /** Adds the columns for CSV and JSON, if there are duties. */
@@ -52,14 +52,11 @@ final class PointsReport {
     }
 
     private Table.Columns<Mark> withDuties(Table.Columns<Mark> table) {
-        Table.Columns<Mark> longer = table;
-        for (int i = 0; i < duties.size(); i++) {
-            int index = i;
-            String name = duties.get(i).name();
-            longer = longer.numbers(
-                    "duty " + name, name, mark -> cell(of(mark).duties().get(index)));
+        DistinctNames names = new DistinctNames();
+        for (Duty duty : duties) {
+            table.numbers("duty " + names.add(duty.name()), duty.name(), mark -> of(mark).find(duty.id()).map(PointsReport::cell));
         }
-        return longer;
+        return table;
     }
 
     private static Object cell(Duty duty) {

@@ -1,14 +1,17 @@
 package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Lists;
 import dsim.document.Status;
 import dsim.scenarios.program.Duty;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,27 +20,43 @@ import java.util.stream.Stream;
  */
 record Score(ImmutableList<Duty> duties) {
 
-    private static final ImmutableList<Status> WORST_FIRST = ImmutableList.of(Status.FAIL, Status.VACUOUS, Status.PASS);
-
-    /** The duties that any of these students were given, in their order. A checker names none for a program that it cannot judge. */
+    /**
+     * The duties that any of these students were given, in their order. A checker names none for a program that it cannot judge.
+     * If the class list changes the wording of a check, its duty has the most frequent wording.
+     */
     static ImmutableList<Duty> dutiesOf(Stream<Mark> marks) {
-        Map<String, Duty> byName = new LinkedHashMap<>();
-        marks.flatMap(mark -> Stream.concat(
+        return marks
+                .flatMap(mark -> Stream.concat(
                         mark.runs().stream().flatMap(run -> run.duties().stream()),
                         mark.submission().checksWithPoints().values().stream()))
-                .forEach(duty -> byName.putIfAbsent(duty.name(), duty));
-        return ImmutableList.copyOf(byName.values());
+                .collect(Collectors.groupingBy(Duty::id, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(Score::withUsualName)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private static Duty withUsualName(List<Duty> same) {
+        ImmutableMultiset<String> names = ImmutableMultiset.copyOf(Lists.transform(same, Duty::name));
+        return Collections.max(same, Comparator.comparingInt(duty -> names.count(duty.name())));
     }
 
     static Score of(Mark mark, List<Duty> ofClass) {
-        return new Score(ofClass.stream().map(duty -> judged(duty, mark)).collect(ImmutableList.toImmutableList()));
+        return new Score(ofClass.stream()
+                .flatMap(duty -> mark.submission().own(duty).stream())
+                .map(duty -> judged(duty, mark))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    Optional<Duty> find(Duty.Id id) {
+        return duties.stream().filter(duty -> duty.id().equals(id)).findFirst();
     }
 
     private static Duty judged(Duty duty, Mark mark) {
         Mark.Finding finding = mark.finding();
         return switch (finding.kind()) {
             case NO_PROGRAM, BROKEN -> duty.judged(Status.FAIL, finding.kind().toString());
-            case OTHER_FILES, NOT_STARTED ->
+            case NO_FOLDER, OTHER_FILES, NOT_STARTED ->
                 duty.judged(Status.VACUOUS, finding.kind().toString());
             default -> inAllRuns(duty, mark);
         };
@@ -60,18 +79,18 @@ record Score(ImmutableList<Duty> duties) {
 
     private static Duty inRun(Duty duty, GradedRun run, Mark mark) {
         Duty result = run.duties().stream()
-                .filter(each -> each.name().equals(duty.name()))
-                .min(Comparator.comparingInt(each -> WORST_FIRST.indexOf(each.status())))
+                .filter(each -> each.id().equals(duty.id()))
+                .findFirst()
                 .orElse(duty.judged(Status.VACUOUS, run.doubtOfChecker().orElse("it was not judged")));
         if (result.status() == Status.FAIL
                 && mark.failedIn(run).stream()
-                        .noneMatch(failure -> failure.check().equals(duty.name()))) {
+                        .noneMatch(failure -> failure.id().equals(duty.id()))) {
             result = result.judged(Status.VACUOUS, "the program may not be the cause: " + result.reason());
         }
         return result.status() == Status.PASS
                 ? result
                 : new Duty(
-                        result.check(),
+                        result.id(),
                         result.name(),
                         result.points(),
                         result.status(),

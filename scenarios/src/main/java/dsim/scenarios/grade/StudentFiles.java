@@ -77,7 +77,7 @@ public final class StudentFiles implements ResourceLoader {
         }
         Path root = directory.resolve(folder);
         if (!Files.isDirectory(root)) {
-            return Optional.of(new Submission.Lack("it is a file, not a folder", true));
+            return Optional.of(new Submission.Lack("it is a file, not a folder", Mark.Kind.OTHER_FILES));
         }
         String lack = String.join(", ", missing) + (missing.size() == 1 ? " is" : " are") + " missing";
         boolean isJava = missing.stream().anyMatch(name -> name.matches(".*\\.ja(va|r)"));
@@ -92,9 +92,9 @@ public final class StudentFiles implements ResourceLoader {
             return Optional.of(new Submission.Lack(
                     lack + "; the folder has "
                             + (programs.isEmpty() ? "no " + language + " file" : String.join(", ", programs)),
-                    !programs.isEmpty()));
+                    programs.isEmpty() ? Mark.Kind.NO_PROGRAM : Mark.Kind.OTHER_FILES));
         } catch (IOException | UncheckedIOException e) {
-            return Optional.of(new Submission.Lack(lack + "; the folder cannot be read", true));
+            return Optional.of(new Submission.Lack(lack + "; the folder cannot be read", Mark.Kind.OTHER_FILES));
         }
     }
 }

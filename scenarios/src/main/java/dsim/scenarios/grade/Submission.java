@@ -12,6 +12,7 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Variations;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.schema.ValueTypes;
@@ -28,6 +29,8 @@ import java.util.Set;
  * @param groups those that run the student's programs
  * @param teachers the groups that run the teacher's own programs
  * @param checksWithPoints by their position in the scenario
+ * @param checkers the files of the checkers, by their position in the scenario
+ * @param cells the student's other cells in the class list
  * @param lack the files that are missing, if any
  */
 public record Submission(
@@ -37,18 +40,20 @@ public record Submission(
         ImmutableSet<String> groups,
         ImmutableSet<String> teachers,
         ImmutableMap<Integer, Duty> checksWithPoints,
+        ImmutableMap<Integer, String> checkers,
+        ImmutableMap<String, String> cells,
         Optional<Lack> lack) {
 
     /**
      * Files that a folder lacks.
      *
-     * @param hasPrograms whether it has others, which may be meant
+     * @param kind whether there is no folder, no program, or other programs that may be meant
      */
-    public record Lack(String text, boolean hasPrograms) {}
+    public record Lack(String text, Mark.Kind kind) {}
 
     /** The work of a student, with the scenario as it was read for that folder. */
     public static Submission of(
-            String student, String folder, ParseResult reading, Set<String> groups, Optional<Lack> lack) {
+            String student, String folder, ParseResult reading, Set<String> groups, ImmutableMap<String, String> cells, Optional<Lack> lack) {
         Scenario scenario = reading.orThrow();
         ScenarioDraft draft = reading.draft().orElseThrow();
         ImmutableSet<String> teachers = scenario.groups().stream()
@@ -57,7 +62,34 @@ public record Submission(
                 .filter(group -> !groups.contains(group))
                 .collect(ImmutableSet.toImmutableSet());
         return new Submission(
-                student, folder, draft, ImmutableSet.copyOf(groups), teachers, checksWithPoints(draft, scenario), lack);
+                student, folder, draft, ImmutableSet.copyOf(groups), teachers, checksWithPoints(draft, scenario), checkers(scenario), cells, lack);
+    }
+
+    /** A student of the class list who has the same scenario as this one, but no folder. */
+    public Submission withoutFolder(String absent, ImmutableMap<String, String> ownCells) {
+        Lack none = new Lack("the class list names this student, but no folder has that name", Mark.Kind.NO_FOLDER);
+        return new Submission(absent, "", draft, groups, teachers, checksWithPoints, checkers, ownCells, Optional.of(none));
+    }
+
+    public boolean hasFolder() {
+        return !folder.isEmpty();
+    }
+
+    /** A duty of the class as this student has it. It is empty if the class list gives this student other checks. */
+    Optional<Duty> own(Duty ofClass) {
+        Duty.Id id = ofClass.id();
+        return id.checker().isEmpty()
+                ? Optional.ofNullable(checksWithPoints.get(id.check()))
+                : Optional.of(ofClass).filter(any -> id.checker().equals(checkers.get(id.check())));
+    }
+
+    private static ImmutableMap<Integer, String> checkers(Scenario scenario) {
+        ImmutableMap.Builder<Integer, String> files = ImmutableMap.builder();
+        for (int i = 0; i < scenario.claims().size(); i++) {
+            int position = i;
+            Checker.of(scenario.claims().get(i)).ifPresent(checker -> files.put(position, checker.file()));
+        }
+        return files.buildOrThrow();
     }
 
     private static ImmutableMap<Integer, Duty> checksWithPoints(ScenarioDraft draft, Scenario scenario) {
@@ -72,7 +104,7 @@ public record Submission(
                 int earlier = seen.add(check, 1);
                 String name = earlier == 0 ? check : check + " #" + (earlier + 1);
                 BigDecimal points = BigDecimal.valueOf(ValueTypes.NUMBER.parse(leaf.text()));
-                checks.put(i, new Duty(check, name, points, Status.VACUOUS, "", Optional.empty(), ImmutableList.of()));
+                checks.put(i, new Duty(Duty.Id.ofCheck(i), name, points, Status.VACUOUS, "", Optional.empty(), ImmutableList.of()));
             }
         }
         return checks.buildOrThrow();

@@ -1,7 +1,9 @@
 package dsim.scenarios.program;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.grack.nanojson.JsonObject;
 import dsim.document.Column;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -9,19 +11,21 @@ import dsim.document.Value;
 import dsim.trace.TraceSink;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * A part of an assignment that has points: a check, or a named part of a checker.
  *
- * @param check the name of the check that has judged it
+ * @param id tells it from the other duties of the class
+ * @param name its name in reports, which other duties may have too
  * @param status passed, failed, or vacuous if it is open
  * @param reason why it has not passed
  * @param atNanos when it has failed, if that is known
  * @param nodes where it has failed
  */
 public record Duty(
-        String check,
+        Id id,
         String name,
         BigDecimal points,
         Status status,
@@ -35,40 +39,57 @@ public record Duty(
         void onDuties(List<Duty> duties);
     }
 
-    /** Reads a {@link #line}. The script {@code call_checker.py} writes these too. */
-    public static Duty parse(String line) {
-        List<String> fields = Splitter.on('\t').splitToList(line);
+    /**
+     * The identity of a duty. The wording of a check is no part of it, because a class list may change that for one student.
+     *
+     * @param check the position of its check in the scenario
+     * @param checker the file of the checker that has named the duty; empty if the whole check is the duty
+     * @param part the name that the checker has given it, or empty
+     */
+    public record Id(int check, String checker, String part) {
+
+        /** A check that has the key {@code points}. */
+        public static Id ofCheck(int position) {
+            return new Id(position, "", "");
+        }
+    }
+
+    /** Reads the object of {@link #json}. The script {@code call_checker.py} writes such objects too, without an identity. */
+    public static Duty parse(Map<?, ?> object) {
+        JsonObject json = new JsonObject();
+        object.forEach((name, value) -> json.put((String) name, value));
         return new Duty(
-                fields.get(0),
-                fields.get(1),
-                new BigDecimal(fields.get(2)),
-                Status.valueOf(fields.get(3)),
-                fields.get(4),
-                Optional.of(fields.get(5)).filter(time -> !time.isEmpty()).map(Long::valueOf),
-                ImmutableList.copyOf(Splitter.on(' ').omitEmptyStrings().split(fields.get(6))));
+                new Id(json.getInt("check"), json.getString("checker", ""), json.getString("part", "")),
+                json.getString("name"),
+                new BigDecimal(json.getString("points")),
+                Status.valueOf(json.getString("status")),
+                json.getString("reason"),
+                Optional.ofNullable(json.getNumber("atNanos")).map(Number::longValue),
+                ImmutableList.copyOf(Iterables.filter((List<?>) json.getOrDefault("nodes", List.of()), String.class)));
     }
 
-    /** The components between tabs. */
-    public String line() {
-        return String.join(
-                "\t",
-                check.replace('\t', ' '),
-                name.replace('\t', ' '),
-                points.toPlainString(),
-                status.name(),
-                reason.replace('\t', ' '),
-                atNanos.map(String::valueOf).orElse(""),
-                String.join(" ", nodes));
+    public ImmutableMap<String, Object> json() {
+        ImmutableMap.Builder<String, Object> json = ImmutableMap.<String, Object>builder()
+                .put("check", id.check)
+                .put("checker", id.checker)
+                .put("part", id.part)
+                .put("name", name)
+                .put("points", points.toPlainString())
+                .put("status", status.name())
+                .put("reason", reason)
+                .put("nodes", nodes);
+        atNanos.ifPresent(time -> json.put("atNanos", time));
+        return json.buildOrThrow();
     }
 
-    /** This duty as a part of a check. */
-    public Duty in(String otherCheck) {
-        return new Duty(otherCheck, name, points, status, reason, atNanos, nodes);
+    /** This duty as a part of the checker at a position of the scenario. */
+    public Duty in(int position, Checker<?> checker) {
+        return new Duty(new Id(position, checker.file(), name), name, points, status, reason, atNanos, nodes);
     }
 
     /** This duty with a result that has no time or place. */
     public Duty judged(Status otherStatus, String why) {
-        return new Duty(check, name, points, otherStatus, why, Optional.empty(), ImmutableList.of());
+        return new Duty(id, name, points, otherStatus, why, Optional.empty(), ImmutableList.of());
     }
 
     /** Points with the decimals that they need. */

@@ -36,10 +36,12 @@ public interface Programs extends AutoCloseable {
      * @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
      * @param counts further metrics by name
      * @param fixed what no group has varied
+     * @param idleRules the warnings, among all, that are about rules of {@code watch} without a match
      * @param edition the earliest one of the groups
      */
     record Findings(
             ImmutableList<String> warnings,
+            ImmutableList<String> idleRules,
             Optional<String> lockWaits,
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,

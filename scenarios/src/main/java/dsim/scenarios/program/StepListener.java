@@ -2,6 +2,7 @@ package dsim.scenarios.program;
 
 import dsim.actor.Address;
 import dsim.trace.TraceSink;
+import java.util.List;
 
 /** A listener of a run that also follows the steps of programs. A program that only sleeps and computes causes no trace event. */
 public interface StepListener extends TraceSink {
@@ -18,4 +19,10 @@ public interface StepListener extends TraceSink {
 
     /** Called when a program with so many threads is interrupted between two steps. */
     default void onPreemption(Address node, int threads) {}
+
+    /** Called before a program reports a syntax error that a later version of its language would not find. */
+    default void onNewerSyntax(Address node) {}
+
+    /** Called after the run, with the warnings about the rules of {@code watch} that have matched nothing. */
+    default void onIdleRules(List<String> warnings) {}
 }

@@ -81,8 +81,11 @@ final class ProgramRun implements TraceSink {
             } finally {
                 simulation.programs().forEach(Program::close);
             }
-            RunResult completed = run.completed(result);
+            Programs.Findings findings = programs.findings();
+            RunResult completed = run.completed(result, findings);
             Iterables.filter(listeners, Duty.Listener.class).forEach(listener -> listener.onDuties(run.duties));
+            Iterables.filter(listeners, StepListener.class)
+                    .forEach(listener -> listener.onIdleRules(findings.idleRules()));
             return completed;
         }
     }
@@ -102,8 +105,7 @@ final class ProgramRun implements TraceSink {
         return Sets.immutableEnumSet(Sets.union(STATE_CHANGES, ImmutableSet.of(TraceEvent.Kind.SEND)));
     }
 
-    private RunResult completed(RunResult result) {
-        Programs.Findings findings = programs.findings();
+    private RunResult completed(RunResult result, Programs.Findings findings) {
         ImmutableList<Verdict> verdicts = ImmutableList.copyOf(checked(result));
         boolean hasIdleRule = !findings.edition().isAtLeast(ProgramSettings.Edition.THIRD)
                 && findings.counts().containsKey(Programs.UNMATCHED_RULES);
@@ -175,7 +177,7 @@ final class ProgramRun implements TraceSink {
                 for (Duty duty : said.duties()) {
                     boolean isIdle = activity == 0 && duty.status() == Status.PASS;
                     duties.add(
-                            (isIdle ? duty.judged(Status.VACUOUS, "the run has no line or message") : duty).in(name));
+                            (isIdle ? duty.judged(Status.VACUOUS, "the run has no line or message") : duty).in(i, checker.get()));
                 }
             }
         }

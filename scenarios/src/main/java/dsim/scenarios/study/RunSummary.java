@@ -83,10 +83,6 @@ public record RunSummary(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    public RunSummary withWarnings(ImmutableList<String> others) {
-        return new RunSummary(seed, outcome, digest, events, virtualNanos, failed, vacuous, metrics, others, haveRandomFaultsMissed);
-    }
-
     /** Why the first vacuous check has no verdict, if there is one. */
     Optional<String> untested() {
         return vacuous.stream().findFirst().map(each -> "'" + each.check() + "' was not tested: " + each.says());

@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.roster;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
@@ -10,6 +11,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeBasedTable;
@@ -24,6 +27,8 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.InputFile;
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -33,16 +38,19 @@ import java.util.regex.Pattern;
  * A table with a row for each student. The name of the folder is in the column {@code folder} or {@code student}, or else in the
  * first. A value is a cell of the form {@code PATH=VALUE}, or one in a column that a path names.
  *
+ * @param students the names of the folders, in the order of the rows
  * @param values the overrides of each student
  * @param cells the other cells of each student, by the name of their column, or else by its number
  */
-public record ClassList(ImmutableListMultimap<String, String> values, ImmutableTable<String, String, String> cells) {
+public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<String, String> values, ImmutableTable<String, String, String> cells) {
 
-    public static final ClassList NONE = new ClassList(ImmutableListMultimap.of(), ImmutableTable.of());
+    public static final ClassList NONE = new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of());
 
     private static final int MEBIBYTES = 16;
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
+    private static final Pattern OTHER_HEADING = Pattern.compile("(?i)name|login|user(name)?|id");
     private static final Pattern VALUE = Pattern.compile("[a-z][\\w.\\[\\]-]*=");
+    private static final Pattern GROUP = Pattern.compile("(?<=^nodes\\.)[\\w-]+");
     private static final Pattern PATH =
             Pattern.compile("(?i:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
 
@@ -79,7 +87,7 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
         } catch (CsvParseException e) {
             throw new TableException(rows.line + 1, "a cell that begins with a quote has to end with one");
         }
-        return new ClassList(ImmutableListMultimap.copyOf(rows.values), ImmutableTable.copyOf(rows.cells));
+        return new ClassList(ImmutableSet.copyOf(rows.students), ImmutableListMultimap.copyOf(rows.values), ImmutableTable.copyOf(rows.cells));
     }
 
     /** The rows that have been read. */
@@ -87,6 +95,7 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
 
         private final ListMultimap<String, String> values = LinkedListMultimap.create();
         private final Table<String, String, String> cells = TreeBasedTable.create();
+        private final Set<String> students = new LinkedHashSet<>();
         private List<String> header = List.of();
         private int line;
 
@@ -94,7 +103,8 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
             List<String> row = Lists.transform(record.getFields(), String::strip);
             line = (int) record.getStartingLineNumber();
             if (header.isEmpty() && values.isEmpty() && isHeader(row)) {
-                cells.clear(); // those of a title
+                students.clear(); // the rows above were a title
+                cells.clear();
                 header = row;
                 return;
             }
@@ -102,6 +112,10 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
             String student = composed(row.get(folderColumn));
             if (student.contains("=")) {
                 throw new TableException(line, "expected the student's folder, a comma, and then PATH=VALUE");
+            }
+            boolean isHeading = students.isEmpty() && header.isEmpty() && OTHER_HEADING.matcher(student).matches();
+            if (!student.isEmpty() && !isHeading) {
+                students.add(student);
             }
             boolean hasValue = false;
             for (int i = 0; i < row.size(); i++) {
@@ -111,7 +125,8 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
                     continue;
                 }
                 if (PATH.matcher(column).matches()) {
-                    values.put(student, cell.startsWith(column + "=") ? cell : column + "=" + cell);
+                    boolean repeatsPath = cell.regionMatches(true, 0, column + "=", 0, column.length() + 1);
+                    values.put(student, inLowerCase(column) + "=" + cell.substring(repeatsPath ? column.length() + 1 : 0));
                     hasValue = true;
                 } else if (VALUE.matcher(cell).lookingAt()) {
                     values.put(student, cell);
@@ -124,6 +139,16 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
                     cells.put(student, column.isEmpty() ? String.valueOf(i + 1) : column, cell);
                 }
             }
+        }
+
+        /** The keys of dsim are in lower case. A name that the teacher has chosen stays as it is. */
+        private static String inLowerCase(String path) {
+            List<String> steps = new ArrayList<>();
+            for (String step : Splitter.on('.').split(path)) {
+                boolean isName = Iterables.getLast(steps, "").matches("nodes|cells|message-type");
+                steps.add(isName ? step : Ascii.toLowerCase(step));
+            }
+            return String.join(".", steps);
         }
 
         private static boolean isHeader(List<String> row) {
@@ -142,6 +167,19 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
         }
     }
 
+    /** This list with the groups in its paths spelled as in the scenario. */
+    public ClassList withGroups(Set<String> groups) {
+        Multimap<String, String> spelled = Multimaps.transformValues(values, value -> GROUP.matcher(value)
+                .replaceFirst(found -> groups.contains(found.group())
+                        ? found.group()
+                        : Iterables.find(groups, group -> Ascii.equalsIgnoreCase(group, found.group()), found.group())));
+        return new ClassList(students, ImmutableListMultimap.copyOf(spelled), cells);
+    }
+
+    public boolean has(String student) {
+        return students.contains(composed(student));
+    }
+
     /** The overrides of a student; none if the list has no such row. */
     public ImmutableList<String> of(String student) {
         return values.get(composed(student));
@@ -153,10 +191,10 @@ public record ClassList(ImmutableListMultimap<String, String> values, ImmutableT
     }
 
     /** The students of the list who are not among these. */
-    public Set<String> without(List<String> students) {
+    public Set<String> without(List<String> some) {
         return Sets.difference(
-                Sets.union(values.keySet(), cells.rowKeySet()),
-                ImmutableSet.copyOf(Lists.transform(students, ClassList::composed)));
+                students,
+                ImmutableSet.copyOf(Lists.transform(some, ClassList::composed)));
     }
 
     /** File systems and editors differ in how they encode accents. */

@@ -120,6 +120,7 @@ public final class ProcessPrograms implements Programs {
                 : idle.size();
         return new Findings(
                 warnings.build(),
+                idle,
                 run.lockWaits(),
                 ImmutableMap.copyOf(Maps.filterValues(
                         ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, unmatched), each -> each > 0)),

@@ -5,6 +5,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.io.Resources;
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
 import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.reports.print.JsonPrinter;
@@ -71,10 +74,14 @@ record CheckerProcess(Checker<?> checker, Path directory) {
             } else if (status != 0) {
                 throw broken(Files.readString(answer));
             }
-            ImmutableList<Duty> parts = ImmutableList.copyOf(Lists.transform(Files.readAllLines(answer), Duty::parse));
+            ImmutableList<Duty> parts = JsonParser.array().from(Files.readString(answer)).stream()
+                    .map(each -> Duty.parse((JsonObject) each))
+                    .collect(ImmutableList.toImmutableList());
             Duty whole = parts.get(0);
             return new Checker.Result(
                     whole.status(), whole.reason(), whole.atNanos(), whole.nodes(), parts.subList(1, parts.size()));
+        } catch (JsonParserException e) {
+            throw broken("left an answer that cannot be read");
         } finally {
             Directories.remove(directory);
         }
@@ -97,7 +104,8 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                 fault.armedAtNanos().orElseThrow(),
                 fault.entry().lasting().map(Duration::toNanos).orElse(-1L),
                 fault.entry().text(),
-                Lists.transform(fault.nodes(), Address::host));
+                Lists.transform(fault.nodes(), Address::host),
+                fault.entry().fault().kind().toString());
     }
 
     private int execute() throws IOException {

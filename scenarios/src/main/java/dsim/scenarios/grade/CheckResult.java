@@ -1,0 +1,70 @@
+package dsim.scenarios.grade;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.check.Verdict;
+import dsim.document.Status;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Duty;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+
+/**
+ * A check or a duty that has not passed in one run.
+ *
+ * @param id the duty, or the whole check
+ * @param status failed or vacuous
+ * @param says the reason
+ */
+record CheckResult(Duty.Id id, String name, Kind kind, Status status, String says) {
+
+    /** The kinds of checks that grading tells apart. */
+    enum Kind {
+        CHECKER,
+        /** A check that may fail just because a rule of {@code watch} has missed a kind of fact. */
+        NEEDS_ALL_FACTS,
+        OTHER
+    }
+
+    private static final ImmutableSet<String> NEED_ALL_FACTS =
+            ImmutableSet.of("leader-agreed", "at-most-one-leader", "two-leaders", "mutual-exclusion", "linearizable");
+
+    /** The checks of a run that have not passed. A run that ended early has one more than its scenario. */
+    static ImmutableList<CheckResult> in(RunResult result) {
+        ImmutableList<ExpectationSpec> claims = result.scenario().claims();
+        ImmutableList.Builder<CheckResult> checks = ImmutableList.builder();
+        for (int i = 0; i < result.verdicts().size(); i++) {
+            Verdict verdict = result.verdicts().get(i);
+            if (!verdict.holds() || verdict.isVacuous()) {
+                checks.add(new CheckResult(
+                        Duty.Id.ofCheck(i),
+                        verdict.name(),
+                        i < claims.size() ? kindOf(claims.get(i)) : Kind.OTHER,
+                        verdict.holds() ? Status.VACUOUS : Status.FAIL,
+                        RunReport.explanation(verdict)));
+            }
+        }
+        return checks.build();
+    }
+
+    private static Kind kindOf(ExpectationSpec claim) {
+        if (Checker.of(claim).isPresent()) {
+            return Kind.CHECKER;
+        }
+        return claim instanceof ExpectationSpec.History || NEED_ALL_FACTS.contains(conditionOf(claim))
+                ? Kind.NEEDS_ALL_FACTS
+                : Kind.OTHER;
+    }
+
+    private static String conditionOf(ExpectationSpec claim) {
+        if (claim instanceof ExpectationSpec.Always always) {
+            return always.check().name();
+        } else if (claim instanceof ExpectationSpec.Eventually eventually) {
+            return eventually.check().name();
+        } else if (claim instanceof ExpectationSpec.Sometimes sometimes) {
+            return sometimes.check().name();
+        }
+        return claim instanceof ExpectationSpec.Finally last ? last.check().name() : "";
+    }
+}
