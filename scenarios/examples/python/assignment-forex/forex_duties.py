@@ -1,22 +1,34 @@
-"""Computes the profitable cycles from the datagrams of the feed, and looks for their amounts in its lines."""
+"""Computes the profitable cycles from the datagrams of the feed, and looks for their amounts in the printed lines.
+
+A duty fails only if the checker has understood what the program prints. If it has not, the duty is open.
+"""
 
 from __future__ import annotations
 
+import itertools
 import math
 import re
 import struct
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, NamedTuple
 
 POINTS = {"subscribes": 1, "cycle-3": 3, "cycle-4": 2, "no-dollar": 1, "late": 1, "expired": 1, "no-false": 1}
 
+COPIES = {"cycle-3": "p1", "cycle-4": "p2", "no-dollar": "p3", "late": "p4", "expired": "p5", "no-false": "p6"}
+"""The copy of the program to which feed.py sends the quotes for each duty."""
+
 FEED = "feed"
 MAX_AGE = 1.5
 LEAST_PROFIT = 1e-5
-NO_NUMBER = re.compile(r"\x1b\[[\d;]*m|\d+:\d\d:\d\d[.,]?\d*")
-DECIMAL = re.compile(r"(?<![\d.])\d+(?:,\d{3})*\.\d+(?!\d|\.\d|e)")
-CURRENCY = re.compile(r"\b[A-Z]{3}\b")
+COLOUR_OR_TIME = re.compile(r"\x1b\[[\d;]*m|\d{4}-\d\d-\d\d|\d+:\d\d:\d\d[.,]?\d*")
+DECIMAL = re.compile(r"(?<![\d.])((?:(?<![\w-])-)?\d+(?:,\d{3}(?=[.,]))*)[.,](\d+)(?:[eE]([-+]\d\d))?(?!\d|\.\d)")
+CURRENCY = re.compile(r"AUD|CAD|CHF|EUR|GBP|USD", re.IGNORECASE)
+
+
+# The truth: which cycles the datagrams contain
 
 
 class Quote(NamedTuple):
@@ -28,25 +40,44 @@ Quotes = dict[tuple[str, str], Quote]
 
 
 class Cycle(NamedTuple):
-    """The currencies in the profitable direction, and what becomes of one unit."""
+    """The currencies in the profitable direction, and the amount that one unit becomes."""
 
     path: tuple[str, ...]
     factor: float
 
+    def rotations(self) -> list[tuple[str, ...]]:
+        """The path from each of its currencies back to that currency."""
+        return [(*self.path[i:], *self.path[: i + 1]) for i in range(len(self.path))]
+
     def __str__(self) -> str:
-        return f"{' > '.join([*self.path, self.path[0]])} makes {100 * self.factor:.2f} of 100"
+        return f"{' > '.join(self.rotations()[0])} makes {100 * self.factor:.2f} of 100"
 
 
 @dataclass
 class Tick:
-    """A datagram, with the lines until the next. `traps` has the cycles that a late or an expired quote would make."""
+    """A datagram, and the lines until the next one. `traps` are the cycles that need a late or an expired quote."""
 
     node: str
     time: float
     lines: list[Any]
     quotes: Quotes
+    prices: set[float]
     cycles: list[Cycle]
-    traps: dict[str, list[Cycle]]
+    traps: list[Cycle]
+
+    def rate(self, source: str, target: str) -> float:
+        quotes = self.quotes
+        return quotes[source, target].price if (source, target) in quotes else 1 / quotes[target, source].price
+
+    @cached_property
+    def numbers(self) -> list[Number]:
+        return [number for line in self.lines for number in numbers_in(line)]
+
+    @cached_property
+    def computed(self) -> list[Number]:
+        """The printed numbers that do not just repeat a price. Only these can count against the program."""
+        rates = [each for price in self.prices for each in (price, 1 / price)]
+        return [number for number in self.numbers if not any(number.equals(rate, 1e-6) for rate in rates)]
 
 
 def records(data: bytes) -> Iterator[tuple[tuple[str, str], Quote]]:
@@ -77,168 +108,237 @@ def cycles(quotes: Quotes, since: float = 0) -> list[Cycle]:
 
 
 def ticks(run: Any, node: str) -> Iterator[Tick]:
-    """What the feed publishes between the crash of the copy before and that of this one, also if it listens no more."""
-    crashes = {fault.text.split()[1]: fault.time for fault in run.faults if fault.text.startswith("crash")}
-    until = crashes.get(node, math.inf)
-    start = max((time for time in crashes.values() if time < until), default=0)
+    """The datagrams from the request of this copy to the request of the next, even if the copy has ended."""
+    requests = {m.sender: m.time for m in reversed(run.messages) if m.receiver == FEED}
+    start = requests.get(node, math.inf)
+    until = min((time for time in requests.values() if time > start), default=math.inf)
     sent = {m.time: m.data for m in run.messages if m.sender == FEED and start <= m.time < until}
-    lines = [line for line in run.lines if line.node == node]
     newest: Quotes = {}
     last: Quotes = {}
+    prices: set[float] = set()
     for time, end in zip(sent, [*list(sent)[1:], until]):
         for market, quote in records(sent[time]):
             last[market] = quote
             newest[market] = max(quote, newest.get(market, quote))
+            prices.add(quote.price)
         since = max(quote.time for quote in newest.values()) - MAX_AGE
         valid = cycles(newest, since)
-        wrong = {"late": cycles(last, since), "expired": cycles(newest)}
-        traps = {kind: [cycle for cycle in some if cycle not in valid] for kind, some in wrong.items()}
-        yield Tick(node, time, [line for line in lines if time <= line.time < end], dict(newest), valid, traps)
+        traps = [cycle for cycle in cycles(last, since) + cycles(newest) if cycle not in valid]
+        lines = [line for line in run.lines if line.node == node and time <= line.time < end]
+        yield Tick(node, time, lines, dict(newest), set(prices), valid, traps)
 
 
-def decimals(line: Any) -> list[tuple[float, float]]:
-    """Each number with a point, and what its last digit is worth."""
-    numbers = DECIMAL.findall(NO_NUMBER.sub(" ", line.text))
-    return [(float(number.replace(",", "")), 10.0 ** -len(number.partition(".")[2])) for number in numbers]
+# The output: what the printed lines say
 
 
-def has_number(line: Any, value: float, precision: float) -> bool:
-    """Whether a line has the value, rounded or cut at a digit that is worth at most the precision.
+class Number(NamedTuple):
+    """A printed number with decimals. `unit` is the worth of its last digit, and `position` its index in the line."""
 
-    A fifth of that is allowed for prices that the program has rounded.
-    """
-    return any(unit <= 1.01 * precision and abs(n - value) < unit + precision / 5 for n, unit in decimals(line))
+    value: float
+    unit: float
+    line: Any
+    position: int
+    currencies: list[str]
 
+    def equals(self, value: float, slack: float) -> bool:
+        return abs(self.value - value) < self.unit + slack
 
-def showing(some: list[Tick], factor: float) -> list[Any]:
-    """The lines with what becomes of 1, 10, 100 and so on, or with the profit of 1 or 100."""
-    amounts = [(10**k * factor, 10 ** (k - 3)) for k in range(7)]
-    amounts += [(10**k * abs(factor - 1), 10 ** (k - 3)) for k in (0, 2)]
-    return [line for tick in some for line in tick.lines if any(has_number(line, *amount) for amount in amounts)]
-
-
-def either_way(some: list[Tick], cycle: Cycle) -> list[Any]:
-    """A cycle that is printed backwards still shows which quotes the program has used."""
-    return showing(some, cycle.factor) + showing(some, 1 / cycle.factor)
+    def place(self) -> tuple[str, int]:
+        """Numbers with the same place were probably printed by the same statement."""
+        return shape(self.line), self.position
 
 
-def names_only(some: list[Tick], cycle: Cycle) -> bool:
-    rounds = [[*cycle.path[i:], *cycle.path[: i + 1]] for i in range(len(cycle.path))]
-    lines = [line for tick in some for line in tick.lines]
-    return any(CURRENCY.findall(line.text) in rounds for line in lines) and not any(map(exchanges, some))
+def text_of(line: Any) -> str:
+    return " ".join(COLOUR_OR_TIME.sub(" ", line.text).split())
 
 
-def exchanges(tick: Tick) -> list[Any]:
-    """The lines with a first step of 100 units, which no line that only repeats a quote has."""
-    steps = [100 * rate for quote in tick.quotes.values() for rate in (quote.price, 1 / quote.price)]
-    steps = [step for step in steps if step >= 10]  # smaller ones look like prices
-    return [line for line in tick.lines if any(has_number(line, step, max(step / 1e3, 0.1)) for step in steps)]
+def currencies_in(text: str) -> list[str]:
+    return CURRENCY.findall(text.upper())
+
+
+def numbers_in(line: Any) -> Iterator[Number]:
+    """A number belongs to the currencies right beside it. If there are none, it may belong to any in its line."""
+    text = text_of(line)
+    named = currencies_in(text)
+    for position, found in enumerate(DECIMAL.finditer(text)):
+        whole, decimals, exponent = found[1].replace(",", ""), found[2], int(found[3] or 0)
+        beside = currencies_in(f"{text[max(0, found.start() - 4) : found.start()]} {text[found.end() :][:4]}")
+        value = float(f"{whole}.{decimals}e{exponent}")
+        yield Number(value, 10.0 ** (exponent - len(decimals)), line, position, beside or named)
 
 
 def shape(line: Any) -> str:
-    return re.sub(r"[\s#$]+", "#", CURRENCY.sub("#", re.sub(r"[-+]?\d[\d.e+-]*", "#", line.text)))
+    """The line without its numbers and currencies."""
+    return CURRENCY.sub("$", re.sub(r"[-+]?\d[\d.,e+-]*", "#", text_of(line))).replace(" ", "")
 
 
-def quoted(line: Any) -> str:
-    return f"'{' '.join(NO_NUMBER.sub('', line.text).split())[:100]}'"
+def prints_more(tick: Tick, usual: list[Tick]) -> bool:
+    """Whether a datagram makes the program print anything that it does not print for datagrams without a cycle."""
+    return all(Counter(map(shape, tick.lines)) - Counter(map(shape, other.lines)) for other in usual)
 
 
-def reports_cycle(run: Any, some: list[Tick]) -> None:
-    """The ticks begin with the first that has a certain cycle."""
-    tick, cycle = some[0], some[0].cycles[0]
-    if any(showing(some, each.factor) for each in tick.cycles):
-        return
-    if names_only(some, cycle):
-        run.leave_open(f"{cycle}, and {tick.node} names these currencies without an amount")
-    how = "prints it backwards, as a loss" if either_way(some, cycle) else "does not print that amount"
-    time = max((line.time for line in tick.lines), default=tick.time)
-    run.fail(f"at {tick.time:.0f} s, {cycle}, but {tick.node} {how}", time, [tick.node, FEED])
+class Notation(NamedTuple):
+    """How a program states a result: as the amount that `start` units become, or as the profit on them."""
+
+    start: int
+    is_profit: bool
+
+    def shows(self, number: Number, factor: float) -> bool:
+        """The number may be rounded or cut, and a little slack allows for prices that the program has rounded."""
+        value = self.start * (factor - self.is_profit)
+        is_neutral = number.value == self.start * (1 - self.is_profit)
+        is_precise = number.unit <= self.start * 1.01e-3 and (factor == 1 or not is_neutral)
+        return is_precise and number.equals(value, self.start * 2e-4)
+
+    def steps(self, numbers: list[Number], factor: float) -> list[Number]:
+        """The numbers that are the amount after some exchanges with this product of rates."""
+        amount = self.start * factor
+        return [n for n in numbers if n.unit <= amount / 100 and n.equals(amount, amount * 5e-4)]
 
 
-def avoids_trap(run: Any, kind: str, before: list[Tick], after: list[Tick]) -> None:
-    """A program shows that it has ignored a quote by reporting the right cycle afterwards."""
-    trap, node = after[0], after[0].node
-    for cycle in [cycle for tick in after for cycle in tick.traps[kind]]:
-        for line in either_way(after, cycle):
-            run.fail(f"at {line.time:.0f} s, {node} uses the {kind} quote: {quoted(line)}", line.time, [node, FEED])
-    if any(either_way(after, cycle) for tick in after[1:] for cycle in tick.cycles):
-        return
-    if before[-1].lines and not any(tick.lines for tick in after[1:]):
-        run.fail(f"after the {kind} quote at {trap.time:.0f} s, {node} prints no more", trap.time, [node, FEED])
-    run.leave_open(f"{node} prints no amount that shows whether it uses the {kind} quote")
+NOTATIONS = [Notation(10**k, False) for k in (2, 0, 1, 3, 4, 5, 6)] + [Notation(100, True), Notation(1, True)]
 
 
-def round_trips(tick: Tick, shapes: set[str], true: list[Any]) -> list[Any]:
-    """The steps that lead back to 100 units. A line that only begins with 100 follows no other step."""
-    steps = [line for line in tick.lines if shape(line) in shapes and line not in true]
-    return [
-        line
-        for before, line in zip(tick.lines, tick.lines[1:])
-        if before in steps and line in steps and any(abs(n - 100) < 0.005 for n, _ in decimals(line)[-1:])
-    ]
+def notation_of(all_ticks: list[Tick]) -> Notation:
+    """The first notation that explains a number for several cycles. A single match may be chance."""
+    for notation in NOTATIONS:
+        shown = {
+            cycle
+            for tick in all_ticks
+            for cycle in tick.cycles
+            if any(notation.shows(n, factor) for n in tick.computed for factor in (cycle.factor, 1 / cycle.factor))
+        }
+        if len(shown) >= 4:
+            return notation
+    return NOTATIONS[0]
 
 
-def reports_nothing_false(run: Any, parts: list[list[Tick]]) -> None:
-    """A report is a line with an exchange, or one that looks like those with a true amount."""
-    true = [line for part in parts for tick in part for cycle in tick.cycles for line in showing([tick], cycle.factor)]
-    shapes = set(map(shape, true))
-    for part in parts:
-        for previous, tick in zip(part[:1] + part, part):  # a program that sleeps may be a datagram behind
-            if any(tick.traps.values()):
-                break
-            reports = [line for line in tick.lines if shape(line) in shapes] + exchanges(tick)
-            if any(showing([tick], cycle.factor) for cycle in tick.cycles + previous.cycles):
-                reports = round_trips(tick, shapes, true)
-            if reports:
-                truth = tick.cycles[0] if tick.cycles else "no cycle has a profit"
-                reason = f"at {tick.time:.0f} s, {truth}, but {tick.node} prints {quoted(reports[-1])}"
-                run.fail(reason, reports[-1].time, [tick.node, FEED])
-    if not true:
-        run.leave_open("the program prints no amount of a cycle at all")
+# The duties
 
 
-def gets_quotes(run: Any) -> bool:
-    return any(m.sender == FEED and m.arrived is not None for m in run.messages)
+class Judge:
+    def __init__(self, run: Any) -> None:
+        self.run = run
+        self.parts = {duty: list(ticks(run, node)) for duty, node in COPIES.items()}
+        self.ticks = [tick for part in self.parts.values() for tick in part]
+        self.notation = notation_of(self.ticks)
 
+    def results(self, some: list[Tick], factor: float) -> list[Number]:
+        return [number for tick in some for number in tick.numbers if self.notation.shows(number, factor)]
 
-def doubt_layout(run: Any, parts: list[list[Tick]]) -> None:
-    names = {name for part in parts for tick in part for market in tick.quotes for name in market} - {"USD"}
-    is_read = any(name in line.text and "\\x" not in line.text for line in run.lines for name in names)
-    if not gets_quotes(run):
-        run.leave_open("the program gets no quotes")
-    if not is_read and not any(either_way([t], cycle) for part in parts for t in part for cycle in t.cycles):
-        run.leave_open("no line has a currency or an amount of the quotes: the program may expect the other layout")
+    def either_way(self, some: list[Tick], cycle: Cycle) -> list[Number]:
+        """A cycle that is printed backwards still shows which quotes the program has used."""
+        return self.results(some, cycle.factor) + self.results(some, 1 / cycle.factor)
+
+    def fail(self, tick: Tick, reason: str, number: Number | None = None) -> None:
+        quoted = f": '{text_of(number.line)[:100]}'" if number else ""
+        time = number.line.time if number else max((line.time for line in tick.lines), default=tick.time)
+        self.run.fail(f"at {tick.time:.1f} s, {reason}{quoted}", time, [tick.node, FEED])
+
+    def doubt_layout(self) -> None:
+        lines = [line.text for tick in self.ticks for line in tick.lines if "\\x" not in line.text]
+        is_read = any(len(set(currencies_in(line))) > 1 for line in lines)
+        if not is_read and not any(self.either_way([tick], cycle) for tick in self.ticks for cycle in tick.cycles):
+            self.run.leave_open("no line has a pair of currencies or an amount: the program may expect another layout")
+
+    def reports_cycle(self, usual: list[Tick], since: list[Tick]) -> None:
+        """Judges the cycle of the first tick in `since`. A program that sleeps may report it a datagram later."""
+        tick, cycle = since[0], since[0].cycles[0]
+        if self.results(since, cycle.factor):
+            self.names_the_way(since, cycle)
+            return
+        for number in self.results([tick], 1 / cycle.factor):
+            if number in tick.computed:
+                self.fail(tick, f"{cycle}, but {tick.node} prints it backwards, as a loss", number)
+        unread = [each for each in since if not self.results([each], each.cycles[0].factor)]
+        if not any(prints_more(each, usual) for each in unread):
+            self.fail(tick, f"{cycle}, but {tick.node} prints no more than for a datagram without a cycle")
+        self.run.leave_open(f"at {tick.time:.1f} s, {cycle}, but that amount is not in the lines of {tick.node}")
+
+    def names_the_way(self, since: list[Tick], cycle: Cycle) -> None:
+        """The currency beside each amount shows the direction. Without amounts, a list of the currencies does."""
+        tick, report = since[0], next(each for each in since if self.results([each], cycle.factor))
+        backwards: list[Number] = []
+        for path in cycle.rotations():
+            factors = itertools.accumulate(map(tick.rate, path, path[1:-1]), lambda product, rate: product * rate)
+            steps = [self.notation.steps(report.numbers, factor) for factor in factors]
+            fits, fits_backwards = (
+                all(any(name in n.currencies for n in step) for name, step in zip(names[1:], steps))
+                for names in (path, path[::-1])
+            )
+            if fits and not fits_backwards:
+                return
+            if fits_backwards and not fits:
+                backwards += steps[0]
+        if backwards:
+            self.fail(tick, f"{cycle}, but {tick.node} names the currencies in the losing order", backwards[-1])
+        lists = {tuple(name for name, _ in itertools.groupby(currencies_in(line.text))) for line in report.lines}
+        ways = {way for path in cycle.rotations() for way in (path, path[:-1])}
+        if lists.isdisjoint(ways) or not lists.isdisjoint(way[::-1] for way in ways):
+            self.run.leave_open(f"at {tick.time:.1f} s, {cycle}; {tick.node} prints the amount, but check its order")
+
+    def avoids_traps(self, kind: str) -> None:
+        """A program shows that it ignores the right quotes by reporting the true cycles around them."""
+        part = self.parts[kind]
+        true = [(i, cycle) for i, tick in enumerate(part) for cycle in tick.cycles]
+        for i, tick in enumerate(part):
+            for trap in tick.traps:
+                for number in self.either_way(part[i:], trap):
+                    if any(number in later.computed for later in part[i:]):
+                        self.fail(tick, f"{tick.node} uses the {kind} quote", number)
+            if tick.traps and part[i - 1].lines and part[i + 1 :] and not any(each.lines for each in part[i + 1 :]):
+                self.fail(tick, f"{tick.node} gets the {kind} quote, and prints nothing for later datagrams")
+        shown = {cycle for i, cycle in true if self.either_way(part[i:], cycle)}
+        if not shown or not any(tick.traps for tick in part):
+            self.run.leave_open(f"{COPIES[kind]} prints no amount that shows whether it uses the {kind} quote")
+        for i, cycle in true:  # a program that finds only one direction has lost other points for that
+            if cycle not in shown and any(cycle.path == other.path for other in shown):
+                self.run.leave_open(f"at {part[i].time:.1f} s, {cycle}, but {COPIES[kind]} seems to drop a valid quote")
+
+    def reports_nothing_false(self) -> None:
+        """A false report has an exchange, and a result of no profit in the place where true results stand."""
+        places = {n.place() for t in self.ticks for cycle in t.cycles for n in self.results([t], cycle.factor)}
+        if not places:
+            self.run.leave_open("the checker has found no amount of a cycle at all")
+        calm = [t for part in self.parts.values() for t in itertools.takewhile(lambda each: not each.cycles, part)]
+        doubts = []
+        for tick in calm:
+            rates = [rate for price in tick.prices for rate in (price, 1 / price)]
+            for result in [number for number in self.results([tick], 1) if number.place() in places]:
+                earlier = list(itertools.takewhile(result.__ne__, tick.computed))[-3:]
+                if any(self.notation.steps(earlier, rate) for rate in rates):
+                    self.fail(tick, f"no cycle has a profit, but {tick.node} reports one", result)
+                doubts.append(tick)
+        part = self.parts["no-false"]
+        for tick in doubts + [tick for tick in part[2:] if prints_more(tick, part[:2])]:
+            self.run.leave_open(f"at {tick.time:.1f} s, no cycle has a profit: check whether {tick.node} reports one")
+        if len(part) <= 2:
+            self.run.leave_open(f"{COPIES['no-false']} has subscribed too late")
 
 
 def check(run: Any) -> None:
     requests = [m for m in run.messages if m.receiver == FEED]
     if not requests:
         run.leave_open("the program has sent nothing to the feed: check its arguments, and a built-in host or port")
-    parts = [list(ticks(run, node)) for node in run.nodes]
+    gets_quotes = any(m.sender == FEED and m.arrived is not None for m in run.messages)
     with run.duty("subscribes", POINTS["subscribes"]):
-        if not gets_quotes(run):
+        if not gets_quotes:
             first = requests[0]
             reason = f"no quote reaches {first.sender} after its request {first.data[:12].hex()}"
             run.fail(reason, first.time, [first.sender, FEED])
-    doubt_layout(run, parts)
-    unseen = set(POINTS) - {"subscribes", "no-false"}
-    for part in parts:
-        traps = [(i, kind) for i, tick in enumerate(part) for kind, wrong in tick.traps.items() if wrong]
-        planted = [i for i, tick in enumerate(part) if tick.cycles and (i == 0 or tick.cycles != part[i - 1].cycles)]
-        if traps:
-            i, kind = traps[0]
-            unseen.discard(kind)
-            with run.duty(kind, POINTS[kind]):
-                avoids_trap(run, kind, part[:i], part[i:])
-            continue
-        for i in planted:
-            path = part[i].cycles[0].path
-            name = "no-dollar" if "USD" not in path else "cycle-3" if len(path) == 3 else "cycle-4"
-            unseen.discard(name)
-            with run.duty(name, POINTS[name]):
-                reports_cycle(run, part[i:])
-    for name in sorted(unseen):
-        with run.duty(name, POINTS[name]):
-            run.leave_open("the feed has published no case of it")
+    if not gets_quotes:
+        run.leave_open("the program gets no quotes")
+    judge = Judge(run)
+    judge.doubt_layout()
+    for duty in "cycle-3", "cycle-4", "no-dollar":
+        part = judge.parts[duty]
+        for i in 2, 3:  # the feed sends two datagrams without a cycle, and then one for each direction
+            with run.duty(duty, POINTS[duty]):
+                if i >= len(part):
+                    run.leave_open(f"{COPIES[duty]} has subscribed too late")
+                judge.reports_cycle(part[:2], part[i:])
+    for duty in "late", "expired":
+        with run.duty(duty, POINTS[duty]):
+            judge.avoids_traps(duty)
     with run.duty("no-false", POINTS["no-false"]):
-        reports_nothing_false(run, parts)
+        judge.reports_nothing_false()

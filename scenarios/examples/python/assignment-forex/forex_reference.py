@@ -13,7 +13,8 @@ import time
 from collections.abc import Iterator
 
 MAX_AGE = 1.5
-TOLERANCE = 1e-9
+FEE = 1e-6
+"""Each exchange is made a little worse, so that the rounding of a price to 32 bits never looks like a profit."""
 
 Market = tuple[str, str]
 
@@ -33,8 +34,9 @@ def profitable_cycle(rates: dict[Market, float]) -> list[str]:
     for _ in distance:
         changed = ""
         for (source, target), rate in rates.items():
-            if distance[source] - math.log(rate) < distance[target] - TOLERANCE:
-                distance[target], before[target], changed = distance[source] - math.log(rate), source, target
+            through_source = distance[source] - math.log(rate) + FEE
+            if through_source < distance[target]:
+                distance[target], before[target], changed = through_source, source, target
     if not changed:
         return []
     for _ in distance:  # so many steps back, the path is on the cycle

@@ -11,7 +11,10 @@ POINTS = {"greets": 4, "reports": 2, "dead": 3, "silent": 1}
 
 GCD = "gcd"
 MEMBERS = ["m1", "m2", "m3", "m4"]
-"""Those that lab.yaml lists."""
+"""The members that lab.yaml lists."""
+
+PICKLED = "\\x80\\x0"
+"""A pickle begins like this when it is printed as bytes."""
 
 DUTY_OF_FAULT = {"crash": "dead", "pause": "silent"}
 
@@ -40,8 +43,8 @@ def text_of(answer: Any) -> str:
 
 
 def words(text: str) -> str:
-    """Quotes and brackets depend on how a program formats a value."""
-    return " ".join(["", *re.findall(r"[A-Za-z]+|\d+", text), ""])
+    """Quotes, brackets and letter case depend on how a program formats a value."""
+    return " ".join(["", *re.findall(r"[a-z]+|\d+", text.lower()), ""])
 
 
 def greets(run: Any, client: str) -> None:
@@ -55,31 +58,43 @@ def greets(run: Any, client: str) -> None:
             fail(run, client, member, f"{member} refuses {client} with '{text_of(answers[member])}'")
 
 
+def unprinted(run: Any, client: str) -> list[Any]:
+    """The answers of members whose text is not in the lines of the client."""
+    decoded = words(" ".join(line.text for line in run.lines if line.node == client and PICKLED not in line.text))
+    answers = [m for m in run.messages if m.receiver == client and m.sender in MEMBERS]
+    return [answer for answer in answers if words(text_of(answer)) not in decoded]
+
+
 def reports(run: Any, client: str) -> None:
     answers = [m for m in run.messages if m.receiver == client and m.sender in MEMBERS]
     if not answers:
         fail(run, client, GCD, f"{client} gets no answer of a member, and so prints none")
-    decoded = [line.text for line in run.lines if line.node == client and "\\x80\\x0" not in line.text]
-    for answer in answers:
-        if words(text_of(answer)) not in words(" ".join(decoded)):
-            fail(run, client, answer.sender, f"{client} does not print the answer of {answer.sender} as text")
+    missing = unprinted(run, client)
+    later = [line.text for line in run.lines if line.node == client and line.time >= answers[0].time]
+    if len(missing) == len(answers) and any(PICKLED not in text for text in later):
+        run.leave_open(f"the lines of {client} do not contain the text of any answer; the last is '{later[-1][:100]}'")
+    for answer in missing:
+        fail(run, client, answer.sender, f"{client} does not print the answer of {answer.sender} as text")
 
 
 def survives(run: Any, fault: Any, state: str, starts: dict[str, float]) -> None:
-    """A member that the client leaves out anyway has cost the points of `greets` already."""
-    absent = fault.nodes[0]
+    """The client has to do for the other members what the first client does while all members are up."""
+    absent = sorted(fault.nodes)
+    situation = f"{' and '.join(absent)} {'is' if len(absent) == 1 else 'are'} {state}"
     clients = [node for node, time in starts.items() if fault.time <= time < (fault.end or math.inf)]
     if not clients:
-        run.leave_open(f"no client asks the GCD while {absent} is {state}")
-    usual = contacted(run, run.nodes[0])
-    if absent not in usual and not usual.isdisjoint(MEMBERS[MEMBERS.index(absent) :]):
-        run.leave_open(f"the client does not greet {absent} anyway")
-    others = [member for member in MEMBERS if member != absent]
-    due = others if usual.isdisjoint(MEMBERS[MEMBERS.index(absent) + 1 :]) else [m for m in others if m in usual]
-    for member in due:
-        greetings = [m for m in exchanged(run, clients[0]) if m.receiver == member]
+        run.leave_open(f"no client asks the GCD while {situation}")
+    client, first = clients[0], run.nodes[0]
+    usual = [member for member in MEMBERS if member in contacted(run, first)]
+    for member in [member for member in (usual if len(usual) > 1 else MEMBERS) if member not in absent]:
+        greetings = [m for m in exchanged(run, client) if m.receiver == member]
         if not greetings or greetings[0].time >= (fault.end or math.inf):
-            fail(run, clients[0], absent, f"{absent} is {state}, and {clients[0]} does not greet {member}")
+            fail(run, client, absent[0], f"{situation}, and {client} does not greet {member}")
+    if not unprinted(run, first):  # otherwise the duty `reports` covers it
+        for answer in unprinted(run, client):
+            fail(run, client, answer.sender, f"{situation}, and {client} does not print the answer of {answer.sender}")
+    if set(usual).isdisjoint(absent):
+        run.leave_open(f"the client does not greet {absent[0]} anyway")
 
 
 def check(run: Any) -> None:
@@ -92,6 +107,6 @@ def check(run: Any) -> None:
     with run.duty("reports", POINTS["reports"]):
         reports(run, first)
     for fault in run.faults:
-        if state := DUTY_OF_FAULT.get(fault.text.split()[0]):
+        if state := DUTY_OF_FAULT.get(fault.kind):
             with run.duty(state, POINTS[state]):
                 survives(run, fault, state, starts)

@@ -56,7 +56,7 @@ enum Assignment {
         }
     }
 
-    /** All pages end alike. The type checker refuses two modules of one name, so those of Python begin with the lab's. */
+    /** All pages end alike. The type checker refuses two modules of one name, so the Python resources begin with the lab's name. */
     private void writeTo(Path directory) throws IOException {
         String lab = Ascii.toLowerCase(name());
         String example = "assignment-" + lab + "/";
@@ -67,6 +67,9 @@ enum Assignment {
             Files.writeString(directory.resolve(file), resource(example + file));
         }
         Files.writeString(directory.resolve("duties.py"), resource(example + lab + "_duties.py"));
+        if (this == FOREX) {
+            Files.writeString(directory.resolve("feed.py"), resource(example + "feed.py"));
+        }
         for (String folder : ImmutableList.of("skeleton", "reference")) {
             Files.writeString(
                     Files.createDirectory(directory.resolve(folder)).resolve(program),

@@ -47,6 +47,8 @@ record StudentGroups(Path directory, String scenario, Optional<Path> reference) 
         Path solution = reference
                 .map(folder -> real(folder.toString()))
                 .filter(folder -> distinct.contains(folder) && distinct.size() > 1)
+                .or(() -> Optional.of(own.resolve(USUAL_REFERENCE))
+                        .filter(usual -> distinct.equals(ImmutableSet.of(own, usual))))
                 .orElseThrow(() -> ambiguous(folders));
         return ImmutableSet.copyOf(Maps.filterValues(named, solution::equals).keySet());
     }
