@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import io
+import itertools
 import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -14,7 +15,12 @@ PEER = "peer"
 WITNESS = "witness"
 MAGIC = bytes.fromhex("f9beb4d9")
 ROOT = slice(36, 68)
-TRIALS_MAX = 2_000_000
+TRIALS_MAX = 50_000
+"""The search for a nonce that a program has mined hashes at most this many headers."""
+
+GROUPS_OF_DIGITS = re.compile(
+    "|".join(rf"\b(?:[0-9a-f]{{{n}}}\W){{{32 // n - 1},}}[0-9a-f]{{{n}}}\b" for n in (2, 4, 8, 16))
+)
 
 
 class Frame(NamedTuple):
@@ -83,8 +89,21 @@ def own_height(run: Any) -> str:
     return "".join(cell for column, cell in run.cells.items() if column.lower() == "height")
 
 
+def text_of(lines: list[Any]) -> str:
+    return re.sub(r"\x1b\[[\d;]*m", "", "\n".join(line.text for line in lines)).lower()
+
+
+def hashes_in(text: str) -> set[bytes]:
+    """The hashes of a text in both byte orders. A hash may be in groups of digits, in two halves, or in a header."""
+    tokens = re.findall(r"[0-9a-f]{32,}", GROUPS_OF_DIGITS.sub(lambda found: re.sub(r"\W", "", found[0]), text))
+    halves = [token for token in tokens if len(token) == 32]
+    found = [token for token in tokens if len(token) == 64] + [a + b for a, b in zip(halves, halves[1:])]
+    found += [token[72:136] for token in tokens if len(token) >= 160]
+    return {each for token in found for each in (bytes.fromhex(token), bytes.fromhex(token)[::-1])}
+
+
 class Client:
-    """What one copy of the program has done."""
+    """The messages and lines of one copy of the program. `report` is the text that it prints once it has a block."""
 
     def __init__(self, run: Any, node: str, hashes: list[bytes]) -> None:
         self.run, self.node, self.hashes = run, node, hashes
@@ -93,21 +112,16 @@ class Client:
         self.received = list(frames(run, PEER, node))
         blocks = [frame.payload for frame in self.received if frame.command == "block"]
         self.blocks = {self.heights[digest(block[:80])]: block for block in blocks}
-        self.text = "\n".join(line.text for line in run.lines if line.node == node)
+        lines = [line for line in run.lines if line.node == node]
+        fetched = min((frame.time for frame in self.received if frame.command == "block"), default=0)
+        self.printed = hashes_in(text_of(lines))
+        self.report = text_of([line for line in lines if line.time >= fetched])
         self.wanted = own_height(run) or run.commands[node].split()[-1]
 
     def fail(self, reason: str) -> None:
         """The failure is shown at the last message of the client."""
         times = [m.arrived or m.time for m in self.run.messages if self.node in (m.sender, m.receiver)]
         self.run.fail(f"{self.node} {reason}", max(times, default=None), [self.node, PEER])
-
-    def printed(self) -> set[bytes]:
-        """The hashes in its lines, in both byte orders. One may be on two lines, or within a header."""
-        tokens = re.findall(r"[0-9a-fA-F]{32,}", re.sub(r"\x1b\[[\d;]*m", "", self.text))
-        halves = [token for token in tokens if len(token) == 32]
-        found = [token for token in tokens if len(token) == 64] + [a + b for a, b in zip(halves, halves[1:])]
-        found += [token[72:136] for token in tokens if len(token) >= 160]
-        return {each for token in found for each in (bytes.fromhex(token), bytes.fromhex(token)[::-1])}
 
     def shakes_hands(self) -> None:
         commands = [frame.command for frame in self.sent]
@@ -132,41 +146,50 @@ class Client:
             self.fail(f"does not get block {height}{last}")
         if height not in self.blocks:
             self.fail(f"fetches block {min(self.blocks, key=lambda other: abs(other - height))} instead of {height}")
-        if len(self.blocks) > 1 and self.printed().isdisjoint([self.hashes[height], self.blocks[height][ROOT]]):
-            self.run.leave_open(f"{self.node} fetches {len(self.blocks)} blocks, and prints no hash of block {height}")
+        block = self.blocks[height]
+        is_mistaken = not self.printed.isdisjoint([digest(block), hashlib.sha256(block[:80]).digest()])
+        if self.hashes[height] in self.printed:
+            if is_mistaken:
+                self.run.leave_open(f"{self.node} prints the hash of block {height}, but also a wrongly computed one")
+        elif is_mistaken:
+            self.fail(f"prints a wrong hash for block {height}: SHA-256 has to be applied twice, to the header alone")
+        else:
+            self.run.leave_open(f"{self.node} fetches block {height}, but the checker finds its hash in no line")
 
-    def changed_roots(self, block: bytes, unknown: set[bytes]) -> Iterator[bytes]:
+    def changed_roots(self, block: bytes, unknown: list[bytes]) -> Iterator[bytes]:
         """The printed roots with which the header has a printed hash. A program may have mined another nonce."""
-        printed = self.printed()
-        numbers = {int(number) for number in re.findall(r"\b\d{1,10}\b", self.text)}
-        numbers |= {int(n, 16) for n in re.findall(r"\b[0-9a-f]{8}\b", self.text)}
-        nonces = [block[76:80]] + [n.to_bytes(4, "little") for n in sorted(numbers) if n < 2**32]
-        for root in unknown:
-            headers = (block[:36] + root + block[68:76] + nonce for nonce in nonces[: TRIALS_MAX // len(unknown)])
-            if any(digest(header) in printed for header in headers):
+        words = dict.fromkeys(reversed(re.findall(r"\b(?:0x)?([0-9a-f]{1,10})\b", self.report)))
+        numbers = (int(word, base) for word in words for base in (10, 16) if base == 16 or word.isdecimal())
+        mined = ((root, n.to_bytes(4, "little")) for n in numbers if n < 2**32 for root in unknown)
+        unmined = [(root, block[76:80]) for root in unknown]
+        for root, nonce in itertools.chain(unmined, itertools.islice(mined, TRIALS_MAX // len(self.blocks))):
+            if digest(block[:36] + root + block[68:76] + nonce) in self.printed:
                 yield root
 
     def tampers(self) -> None:
+        if not self.blocks:
+            self.doubt_height()
+            self.fail("gets no block, and so shows no change")
         known = {*self.hashes, *(each for b in self.blocks.values() for each in [b[ROOT], *transaction_ids(b)])}
-        unknown = {each for each in self.printed() if each not in known and each[::-1] not in known}
-        doubts = []
+        unknown = sorted(each for each in hashes_in(self.report) if each not in known and each[::-1] not in known)
+        doubt = "prints no hash that the checker can compute from the header and another printed merkle root"
         for block in self.blocks.values():
             ids = transaction_ids(block)
             for root in self.changed_roots(block, unknown):
                 if any(merkle_root([*ids[:i], new, *ids[i + 1 :]]) == root for new in unknown for i in range(len(ids))):
                     return
-                doubts.append("prints a new merkle root and its block hash, but no transaction id that gives this root")
+                doubt = "prints a new merkle root and its block hash, but no transaction id that gives this root"
         asked = [frame.payload[-32:] for frame in self.sent if frame.command == "getdata"]
-        if any(each not in self.heights and each[::-1] not in self.heights and self.blocks for each in asked):
-            doubts.append("also asks for a block that the peer does not have")
-        if self.blocks and re.search(r"\b[0-9a-f]{8,63}(\.\.\.|…)", self.text) and not unknown:
-            doubts.append("prints shortened hashes")
-        for doubt in doubts:
-            self.run.leave_open(f"{self.node} {doubt}")
-        if not self.blocks:
-            self.doubt_height()
-            self.fail("gets no block, and so shows no change")
-        self.fail("prints no hash of a fetched header with another printed merkle root")
+        if any(each not in self.heights and each[::-1] not in self.heights for each in asked):
+            doubt = "also asks for a block that the peer does not have"
+        elif len(unknown) <= 2 and self.is_understood():  # `unknown` has each hash in both byte orders
+            self.fail("does not print both a new merkle root and a new block hash")
+        self.run.leave_open(f"{self.node} {doubt}")
+
+    def is_understood(self) -> bool:
+        """Whether the report is empty, or shows hashes in a form that the checker can read, and in no shorter form."""
+        is_shortened = re.search(r"[0-9a-f]{4}(\.\.\.|…)", self.report)
+        return not self.report or (not hashes_in(self.report).isdisjoint(self.hashes) and not is_shortened)
 
 
 def doubt_argument(run: Any, clients: list[Client]) -> None:

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from types import FrameType
 from typing import Any, NoReturn
 
-from . import channel, disk
+from . import channel, disk, newer_syntax
 from .patching import after_import, replace
 
 TEXT_MAX = 2000
@@ -100,6 +100,8 @@ def exception(error: BaseException) -> None:
     frames = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         frames.append((error.filename, error.lineno))
+        if newer_syntax.explains_error("".join(linecache.getlines(error.filename))):
+            channel.send("newer-syntax")
     own = [frame for frame in frames if is_program(frame[0])][-FRAMES_MAX:]
     try:
         message = str(error)

@@ -56,6 +56,7 @@ class AssignmentIT {
                                     FEIGNING,
                                     "if data := self.request.recv(4096):",
                                     "if (data := self.request.recv(4096)) and not self.server.is_down:"))
+                    .put("serial", ImmutableList.of("thread.start()", "thread.start(); thread.join()"))
                     .put("mute", ImmutableList.of("return \"GOT_IT\"\n", "pass\n"))
                     .put("rash", ImmutableList.of("return \"GOT_IT\" in answers", "return False"))
                     .put(
@@ -116,6 +117,7 @@ class AssignmentIT {
     @CsvSource(delimiter = '|', textBlock = """
         old               | 0 | 1 of 1 student passed
         feigning          | 0 | 1 of 1 student passed
+        serial            | 0 | 1 of 1 student passed
         mute              | 1 | p1 does not answer the election that p2 sent
         rash              | 1 | p2 announces itself at 21.0
         stubborn          | 1 | p2 announces itself at 23.0

@@ -1,18 +1,22 @@
 package dsim.scenarios.program.process;
 
 import com.google.common.collect.ImmutableList;
+import dsim.random.Seed;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.DrawnNumbers;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.Template;
 import java.util.Optional;
 
 /**
  * A node that runs a program.
  *
  * @param number the number in its name, or 1
+ * @param seed the seed of the run
  */
-public record ProgramNode(String group, String name, int number, ProgramSettings config) {
+public record ProgramNode(String group, String name, int number, ProgramSettings config, Seed seed) {
 
     /** The nodes of a scenario that run programs. */
     public static ImmutableList<ProgramNode> all(Scenario scenario) {
@@ -21,7 +25,7 @@ public record ProgramNode(String group, String name, int number, ProgramSettings
             if (group.program().config() instanceof ProgramSettings config) {
                 group.numbers()
                         .forEach((node, number) ->
-                                nodes.add(new ProgramNode(group.name(), node.host(), number, config)));
+                                nodes.add(new ProgramNode(group.name(), node.host(), number, config, scenario.seed())));
             }
         }
         return nodes.build();
@@ -29,12 +33,19 @@ public record ProgramNode(String group, String name, int number, ProgramSettings
 
     /** A checker as a program of its own, to find its files. */
     static ProgramNode of(Checker<?> checker, ProgramSettings like) {
-        return new ProgramNode("checker", "checker", 1, like.running(checker.folder(), checker.file()));
+        return new ProgramNode("checker", "checker", 1, like.running(checker.folder(), checker.file()), Seed.of(0));
+    }
+
+    /** The command line with the numbers that the seed draws. */
+    Template command() {
+        return config.edition().isAtLeast(ProgramSettings.Edition.FIFTH)
+                ? DrawnNumbers.drawn(config.command(), seed, name, number)
+                : config.command();
     }
 
     /** The command line before the run, when no port is known. */
     public String commandLine() {
-        return config.command().expand(name, number, node -> 0);
+        return command().expand(name, number, node -> 0);
     }
 
     /** The working directory that the group names, from its folder. */

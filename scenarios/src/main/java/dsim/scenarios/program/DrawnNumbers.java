@@ -1,0 +1,56 @@
+package dsim.scenarios.program;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import dsim.random.Rng;
+import dsim.random.Seed;
+import dsim.random.StreamKey;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The placeholders of a command line whose value the seed draws for each node, such as {@code {height:1..500}}. If a placeholder
+ * has several ranges, as in {@code {height:170|1..500}}, the nodes take the ranges in turn.
+ */
+public final class DrawnNumbers {
+
+    private static final String RANGE = "[0-9]{1,18}(?:\\.\\.[0-9]{1,18})?";
+
+    /** Without the two dots of a range, the braces are text, such as {@code {size:5}}. */
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{([a-z][\\w-]*):(?=[0-9|]*\\.)(" + RANGE + "(?:\\|" + RANGE + "){0,99})\\}");
+
+    private DrawnNumbers() {}
+
+    /**
+     * The command line with the numbers of one node.
+     *
+     * @param number the number in the node's name
+     * @throws IllegalArgumentException if the node's range is reversed
+     */
+    public static Template drawn(Template command, Seed seed, String node, int number) {
+        return new Template(PLACEHOLDER.matcher(command.text()).replaceAll(found -> {
+            List<String> ranges = Splitter.on('|').splitToList(found.group(2));
+            List<String> ends = Splitter.on("..").splitToList(ranges.get((number - 1) % ranges.size()));
+            long low = Long.parseLong(ends.get(0));
+            long high = Long.parseLong(Iterables.getLast(ends));
+            checkArgument(low <= high, "a range of %s is reversed: write %s..%s", found.group(), high, low);
+            StreamKey key = StreamKey.of(seed, "placeholder").with(node).with(found.group(1));
+            return String.valueOf(new Rng(key).between(low, high));
+        }));
+    }
+
+    /** Replaces each placeholder for which a cell of the same name, in any letter case, gives a whole number. */
+    public static String given(String command, Map<String, String> cells) {
+        return PLACEHOLDER.matcher(command).replaceAll(found -> cells.entrySet().stream()
+                .filter(cell -> Ascii.equalsIgnoreCase(cell.getKey(), found.group(1)))
+                .map(Map.Entry::getValue)
+                .filter(value -> value.matches("[0-9]+"))
+                .findFirst()
+                .orElse(found.group()));
+    }
+}
