@@ -28,6 +28,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.study.Journal;
 import dsim.scenarios.study.WorkerPool;
@@ -90,7 +91,7 @@ final class GradeCommand implements Callable<Integer> {
     private Optional<String> classList = Optional.empty();
 
     @Mixin
-    private SharedOption runLimit = SharedOption.time("The real time that one run may take (default: 1min).");
+    private SharedOption runLimit = SharedOption.time("The processor time that one run may take (default: 1min).");
 
     @Option(names = "--fresh", description = "Discards the runs of earlier calls.")
     private boolean fresh;
@@ -181,6 +182,10 @@ final class GradeCommand implements Callable<Integer> {
                 }
             });
             files.write(report.ofClass(marks, students.size(), links));
+            if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
+                throw new UsageException("the marks are incomplete, because a program has neither answered nor computed."
+                        + " Its row says 'no result'. Run the command again to repeat only the missing runs");
+            }
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         } catch (UncheckedIOException e) {
             throw new UsageException(

@@ -9,6 +9,7 @@ import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.study.RunOutcome;
 import dsim.scenarios.study.RunSummary;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,12 @@ public record GradedRun(
 
     /** An incident of a run that has not passed. */
     Optional<String> cause(Note kind) {
-        return note(kind).filter(any -> summary.outcome() != Status.PASS);
+        return note(kind).filter(any -> isUnpassed());
+    }
+
+    /** Whether the run has not passed for another reason than that its random faults missed. */
+    boolean isUnpassed() {
+        return !unpassed.isEmpty() || summary.countsAs() == RunOutcome.VACUOUS;
     }
 
     /** Why a check has failed, if it has. */

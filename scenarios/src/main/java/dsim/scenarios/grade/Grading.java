@@ -42,7 +42,7 @@ public final class Grading {
      * What all students get.
      *
      * @param isAimed whether random faults {@linkplain Aim aim} at messages
-     * @param runLimit the real time for one run
+     * @param runLimit the processor time for one run
      */
     public record Plan(ImmutableList<Seed> seeds, boolean isAimed, Duration runLimit) {}
 
@@ -231,7 +231,7 @@ public final class Grading {
 
     /** The scenario with its seed as it is run. */
     public Scenario aimed(Scenario scenario) {
-        return plan.isAimed() ? Aim.of(scenario, events, new TimeLimit(clock, plan.runLimit())) : scenario;
+        return plan.isAimed() ? Aim.of(scenario, events, new TimeLimit(plan.runLimit())) : scenario;
     }
 
     private GradedRun run(Scenario scenario, Submission submission) {
@@ -241,13 +241,13 @@ public final class Grading {
                 .flatMap(group -> group.addresses().stream())
                 .collect(ImmutableSet.toImmutableSet()));
         Evidence.Endings endings = new Evidence.Endings();
-        TimeLimit limit = new TimeLimit(clock, plan.runLimit());
+        TimeLimit limit = new TimeLimit(plan.runLimit());
         JudgedDuties duties = new JudgedDuties();
-        RunResult result = ScenarioRun.evaluate(aimed, events, incidents, endings, duties, limit);
-        limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         int planned = scenario.faults().entries().size();
+        RunResult result = ScenarioRun.evaluate(aimed, planned, events, incidents, endings, duties, limit);
+        limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         GradedRun run = new GradedRun(
-                RunSummary.of(result),
+                RunSummary.of(result, planned),
                 Evidence.of(result, planned, endings),
                 incidents.first(),
                 CheckResult.in(result),

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.check.Verdict;
 import dsim.document.Status;
-import dsim.fault.FaultReport;
+import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -71,10 +71,7 @@ final class JudgedDuties implements Duty.Listener {
         if (result.verdicts().size() > result.scenario().claims().size()) {
             return Optional.of("the run ended early");
         }
-        ImmutableList<FaultReport.Line> faults = result.ledger().lines();
-        return faults.stream()
-                .filter(fault -> fault.isIdle() && faults.size() == planned)
-                .map(fault -> "the fault '" + fault.entry().text() + "' had no effect")
-                .findFirst();
+        return result.ledger().isVacuous(planned)
+? Optional.of(Evidence.idleFaults(result).findFirst().orElse(Mark.NO_FAULT_HIT)) : Optional.empty();
     }
 }

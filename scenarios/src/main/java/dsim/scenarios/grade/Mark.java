@@ -11,6 +11,7 @@ import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.study.Outcomes;
 import dsim.sim.socket.ProgramException;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public record Mark(
         Optional<ProgramException> obstacle,
         Optional<Need> need,
         Optional<Varied> varied) {
+
+    static final String NO_FAULT_HIT = "no random fault had an effect";
 
     /**
      * The variations that a failure needs.
@@ -123,7 +126,6 @@ public record Mark(
     /** The first reason that applies. */
     public Finding finding() {
         boolean hasOtherWording = hasOtherWording();
-        ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
         return submission
                 .lack()
                 .map(lack -> new Finding(lack.kind(), 0, lack.text()))
@@ -134,26 +136,31 @@ public record Mark(
                 .or(() -> obstacle.map(
                         cause -> new Finding(kindOf(cause), runs.size(), String.valueOf(cause.getMessage()))))
                 .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
-                .or(() -> first(
-                        Kind.LEFT_OPEN,
-                        run -> run.doubtOfChecker()
-                                .map(doubt -> doubt
-                                        + exit(run).map(exit -> "; " + exit).orElse(""))))
-                .or(() -> first(
-                        Kind.OTHER_WORDING,
-                        run -> hasOtherWording && run.summary().outcome() != Status.PASS
-                                ? Optional.of(String.join("; ", run.summary().warnings()))
-                                : Optional.empty()))
-                .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
-                .or(this::calm)
+                .or(() -> outcomes().verdict(Outcomes.Demand.EVERY_RUN) == Status.PASS
+                        ? Optional.empty()
+                        : Optional.of(whyOpen(hasOtherWording)))
                 .or(() -> varied.map(each -> new Finding(Kind.VARIED, each.finding.run, each.finding.observed)))
                 .or(() -> first(Kind.PASSED, Mark::exit))
                 .orElse(new Finding(Kind.PASSED, 0, ""));
     }
 
-    Optional<Finding> calm() {
-        return Optional.of(new Finding(Kind.UNTESTED, 0, "no random fault had an effect"))
-                .filter(any -> runs.stream().allMatch(run -> run.evidence().isCalm()));
+    private Outcomes outcomes() {
+        ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
+        return Outcomes.of(runs.stream().map(run -> run.evidence().unlessHung(run.summary().countsAs(), ending)));
+    }
+
+    /** The reason why the runs do not pass, although the student's program has failed no check. */
+    private Finding whyOpen(boolean hasOtherWording) {
+        ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
+        return first(Kind.LEFT_OPEN, run -> run.doubtOfChecker()
+                        .map(doubt -> doubt + exit(run).map(exit -> "; " + exit).orElse("")))
+                .or(() -> first(
+                        Kind.OTHER_WORDING,
+                        run -> hasOtherWording && run.isUnpassed()
+                                ? Optional.of(String.join("; ", run.summary().warnings()))
+                                : Optional.empty()))
+                .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
+                .orElse(new Finding(Kind.UNTESTED, 0, NO_FAULT_HIT));
     }
 
     private Kind kindOf(ProgramException cause) {
@@ -217,12 +224,8 @@ public record Mark(
 
     /** How many runs have neither passed nor failed. */
     long openRuns() {
-        ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
-        return runs.stream()
-                        .filter(run -> run.summary().outcome() == Status.FAIL
-                                || run.evidence().doubt(ending).isPresent())
-                        .count()
-                - failedRuns().size();
+        Outcomes all = outcomes();
+        return all.failed() + all.vacuous() - failedRuns().size();
     }
 
     /** In how many runs a program of the student has ended with a status other than 0. */

@@ -2,9 +2,14 @@ package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import dsim.document.Status;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.study.Outcomes;
+import dsim.scenarios.study.RunOutcome;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,18 +68,19 @@ record Score(ImmutableList<Duty> duties) {
     }
 
     private static Duty inAllRuns(Duty duty, Mark mark) {
-        List<Duty> results =
-                mark.runs().stream().map(run -> inRun(duty, run, mark)).toList();
-        Duty own = results.isEmpty() ? duty : results.get(0);
-        return first(results, Status.FAIL)
-                .or(() -> first(results, Status.VACUOUS))
-                .or(() -> mark.obstacle().map(cause -> own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))))
-                .or(() -> mark.calm().map(calm -> own.judged(Status.VACUOUS, calm.observed())))
-                .orElse(own);
-    }
-
-    private static Optional<Duty> first(List<Duty> results, Status status) {
-        return results.stream().filter(each -> each.status() == status).findFirst();
+        ListMultimap<RunOutcome, Duty> results = LinkedListMultimap.create();
+        for (GradedRun run : mark.runs()) {
+            Duty result = inRun(duty, run, mark);
+            results.put(RunOutcome.of(result.status(), run.summary().haveRandomFaultsMissed()), result);
+        }
+        Duty own = Iterables.getFirst(results.values(), duty);
+        mark.obstacle().ifPresent(cause ->
+                results.put(RunOutcome.VACUOUS, own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))));
+        return switch (Outcomes.of(results.keys().stream()).verdict(Outcomes.Demand.EVERY_RUN)) {
+            case PASS -> results.get(RunOutcome.PASS).get(0);
+            case FAIL -> results.get(RunOutcome.FAIL).get(0);
+            default -> Iterables.getFirst(results.get(RunOutcome.VACUOUS), own.judged(Status.VACUOUS, Mark.NO_FAULT_HIT));
+        };
     }
 
     private static Duty inRun(Duty duty, GradedRun run, Mark mark) {

@@ -1,12 +1,12 @@
 package dsim.scenarios.grade;
 
-import com.google.common.base.Stopwatch;
-import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
+import dsim.scenarios.program.process.ProcessorLimit;
+import dsim.scenarios.program.process.ProcessorTime;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
@@ -16,23 +16,29 @@ import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Stops a run that takes too much real time, so that one student does not hold up the class. */
+/** Stops a run that takes too much processor time, so that one student does not hold up the class. */
 final class TimeLimit implements StepListener {
 
-    private final Stopwatch watch;
+    private final ProcessorTime time = new ProcessorTime();
+    private final ProcessorLimit allowed;
     private final Duration limit;
     private boolean isExceeded;
     private long messages;
     private String place = "";
 
-    TimeLimit(Ticker clock, Duration limit) {
-        this.watch = Stopwatch.createStarted(clock);
+    TimeLimit(Duration limit) {
+        this.allowed = new ProcessorLimit(limit, time::usedWithCurrentThread);
         this.limit = limit;
     }
 
     @Override
+    public void onProcess(ProcessHandle process) {
+        time.add(process);
+    }
+
+    @Override
     public void onStep(Address node, boolean hasDeadline) {
-        if (watch.elapsed().compareTo(limit) > 0) {
+        if (allowed.isExceeded()) {
             isExceeded = true;
             throw new RunStoppedException("out of time");
         }
@@ -63,7 +69,7 @@ final class TimeLimit implements StepListener {
         if (isExceeded) {
             throw new ProgramException("seed " + result.scenario().seed() + " had reached only "
                     + RunReport.time(result.virtualNanos()) + " after " + Quantity.DURATION.text(limit.toNanos())
-                    + " of real time and " + Numbers.counted(messages, "message") + " (--for allows more)" + place
+                    + " of processor time and " + Numbers.counted(messages, "message") + " (--for allows more)" + place
                     + exit.map(text -> "; " + text).orElse(""));
         }
     }

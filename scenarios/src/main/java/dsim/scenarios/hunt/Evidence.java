@@ -107,10 +107,14 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
         Stream<String> untested = vacuous.verdicts().stream()
                 .filter(Verdict::isVacuous)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunReport.explanation(verdict));
-        Stream<String> idle = vacuous.ledger().lines().stream()
+        return Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
+    }
+
+    /** A clause on each planned fault that should have had an effect, and had none. */
+    public static Stream<String> idleFaults(RunResult result) {
+        return result.ledger().lines().stream()
                 .filter(FaultReport.Line::isIdle)
                 .map(fault -> "the fault '" + fault.entry().text() + "' had no effect");
-        return Stream.concat(untested, idle).findFirst().orElse("a watch rule matched no line");
     }
 
     /** The outcome of the run, or vacuous if it has not failed but the endings of other runs show that a program hangs. */

@@ -4,7 +4,6 @@ import dsim.check.Expectation;
 import dsim.check.Linearizable;
 import dsim.check.Verdict;
 import dsim.document.Status;
-import dsim.fault.FaultReport;
 import java.util.List;
 
 /**
@@ -47,13 +46,5 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
             return Status.FAIL;
         }
         return lacksEvidence || verdicts.stream().anyMatch(Verdict::isVacuous) ? Status.VACUOUS : Status.PASS;
-    }
-
-    /**
-     * Whether the faults of a run have tested too little. Normally, every planned fault must have an effect. But a random fault may
-     * already have crashed the node that a planned fault aims at. So with random faults, it is enough that one of those has an effect.
-     */
-    static boolean haveFaultsMissed(FaultReport faults, int firstRandomFault) {
-        return firstRandomFault < faults.lines().size() ? faults.isIdleFrom(firstRandomFault) : faults.isVacuous();
     }
 }

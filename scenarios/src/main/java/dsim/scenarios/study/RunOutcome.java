@@ -21,7 +21,8 @@ public enum RunOutcome {
         return of(result.outcome(), result.ledger().isIdleFrom(plannedFaults));
     }
 
-    static RunOutcome of(Status verdict, boolean haveRandomFaultsMissed) {
+    /** The outcome of a run, or of one of its duties, with this verdict. */
+    public static RunOutcome of(Status verdict, boolean haveRandomFaultsMissed) {
         return switch (verdict) {
             case PASS -> PASS;
             case FAIL -> FAIL;

@@ -189,7 +189,7 @@ class GradeIT {
         assertFalse(failed.out().contains("of 20 seeds)"), failed.out());
         Shell.in(lab.directory())
                 .with(fast)
-                .run("grade", "s.yaml", "gus")
+                .run("grade", "s.yaml", "gus", "--for", "10ms")
                 .assertSays(5, "gus open no result", "0 messages (--for allows more)", "p was at a.py:2");
     }
 }
