@@ -69,6 +69,10 @@ class Tick:
         quotes = self.quotes
         return quotes[source, target].price if (source, target) in quotes else 1 / quotes[target, source].price
 
+    def reaction(self) -> Counter[str]:
+        """The shapes of the lines that follow the datagram soon. A later line may be about a timeout."""
+        return Counter(shape(line) for line in self.lines if line.time < self.time + MAX_AGE - 0.1)
+
     @cached_property
     def numbers(self) -> list[Number]:
         return [number for line in self.lines for number in numbers_in(line)]
@@ -174,7 +178,7 @@ def shape(line: Any) -> str:
 
 def prints_more(tick: Tick, usual: list[Tick]) -> bool:
     """Whether a datagram makes the program print anything that it does not print for datagrams without a cycle."""
-    return all(Counter(map(shape, tick.lines)) - Counter(map(shape, other.lines)) for other in usual)
+    return all(tick.reaction() - other.reaction() for other in usual)
 
 
 class Notation(NamedTuple):

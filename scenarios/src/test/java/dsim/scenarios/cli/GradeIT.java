@@ -142,7 +142,7 @@ class GradeIT {
         String grade = "grade s.yaml kim --seeds 1";
 
         lab.dsim(grade + " --reference reference").assertSays(1, "kim FAILED", "run in p, and yours in desk.");
-        lab.dsim(grade).assertSays(2, "does not show which programs are the student's");
+        lab.dsim(grade).assertSays(1, "kim FAILED", "run in p, and yours in desk.");
         lab.write("s.yaml", READY + groups.replace(", folder: .", ""));
         lab.dsim(grade).assertSays(2, "desk has no folder, p has the folder 'reference'");
         lab.write("s.yaml", READY + groups.replace("reference", "."));
