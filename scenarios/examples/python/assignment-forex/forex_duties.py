@@ -70,8 +70,10 @@ class Tick:
         return quotes[source, target].price if (source, target) in quotes else 1 / quotes[target, source].price
 
     def reaction(self) -> Counter[str]:
-        """The shapes of the lines that follow the datagram soon. A later line may be about a timeout."""
-        return Counter(shape(line) for line in self.lines if line.time < self.time + MAX_AGE - 0.1)
+        """The shapes of the lines that follow soon, before any timeout. Lines that only repeat prices count once."""
+        soon = [line for line in self.lines if line.time < self.time + MAX_AGE - 0.1]
+        echoes = {number.line for number in self.numbers} - {number.line for number in self.computed}
+        return Counter(set(map(shape, soon))) | Counter(shape(line) for line in soon if line not in echoes)
 
     @cached_property
     def numbers(self) -> list[Number]:
