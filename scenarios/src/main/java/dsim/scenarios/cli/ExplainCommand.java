@@ -3,7 +3,9 @@ package dsim.scenarios.cli;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.HelpIndex.Sort;
 import dsim.scenarios.cli.HelpIndex.Word;
@@ -12,11 +14,14 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioKey;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -29,12 +34,16 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         description = {
             "Explains a word of a scenario or a report.",
-            "The word names a scenario, algorithm, fault, check, metric, parameter, role or action."
+            "It may be a key, a term, or the name of a scenario, algorithm, check or metric."
         },
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
 
+    /** Longer lists, such as all metrics, are left to {@code list}. */
+    private static final int NAMES_MAX = 40;
+
     private final Console console;
+    private final Supplier<ImmutableSet<ScenarioKey>> keys;
     private final Supplier<HelpIndex> vocabulary;
 
     @Parameters(
@@ -44,6 +53,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     ExplainCommand(Console console) {
         this.console = console;
+        this.keys = Suppliers.memoize(() -> ScenarioKey.all(console.algorithms()));
         this.vocabulary = Suppliers.memoize(() -> new HelpIndex(console.algorithms()).withPrograms());
     }
 
@@ -53,17 +63,9 @@ final class ExplainCommand implements Callable<Integer> {
         if (console.algorithms().scenarios().has(name)) {
             explainScenario(page);
         }
-        for (Sort sort : Sort.values()) {
-            for (Word word : vocabulary.get().words(sort)) {
-                if (word.name().equals(name)) {
-                    explain(page, word);
-                }
-            }
-        }
-        String term = Glossary.TERMS.get(name.toLowerCase(Locale.ROOT));
-        if (term != null) {
-            page.line(name + " is a word of the reports.").paragraph("meaning", term);
-        }
+        words().filter(word -> word.name().equals(name)).forEach(word -> explain(page, word));
+        explainKeys(page);
+        Glossary.meaningOf(name).ifPresent(meaning -> page.line(name + " is a word of the reports.").paragraph("meaning", meaning));
         if (page.isEmpty()) {
             explainValue(page);
         }
@@ -82,15 +84,46 @@ final class ExplainCommand implements Callable<Integer> {
                 .forEach(word -> page.line(name + " is a value of the parameter " + word.name() + " of "
                                 + String.join(", ", word.algorithms()) + ".")
                         .paragraph("meaning", word.doc()));
+        keys.get().stream()
+                .filter(key -> key.values().contains(name))
+                .findFirst()
+                .ifPresent(key -> page.line(name + " is a value of the key " + key.path() + ".").paragraph("meaning", key.meaning()));
     }
 
-    private ImmutableSet<String> known() {
-        return Stream.concat(
-                        Stream.concat(
-                                console.algorithms().scenarios().names().stream(), Glossary.TERMS.keySet().stream()),
-                        Arrays.stream(Sort.values())
-                                .flatMap(sort -> vocabulary.get().words(sort).stream())
-                                .map(Word::name))
+    /** Explains each key of this name, unless its meaning and its inner keys are on the page already. */
+    private void explainKeys(PlainText page) {
+        List<String> said = new ArrayList<>(words().filter(word -> word.name().equals(name)).map(Word::doc).toList());
+        for (ScenarioKey key : Iterables.filter(keys.get(), each -> each.isMeantBy(name))) {
+            String inner = listed(keys.get().stream()
+                    .filter(each -> each.parent().equals(key.path()))
+                    .map(ScenarioKey::name)
+                    .distinct()
+                    .toList());
+            boolean hasNewKeys = !inner.isEmpty() && !said.contains(inner);
+            if (hasNewKeys || said.stream().noneMatch(meaning -> meaning.contains(key.meaning()))) {
+                said.addAll(List.of(key.meaning(), inner));
+                page.line(key.name() + " is a key " + (key.parent().isEmpty() ? "of a scenario." : "in " + key.parent() + "."));
+                page.paragraph("meaning", key.meaning());
+                page.paragraph("values", listed(key.values()));
+                page.paragraph("keys", inner);
+            }
+        }
+    }
+
+    private static String listed(List<String> names) {
+        return names.size() > NAMES_MAX ? "" : String.join(", ", names);
+    }
+
+    private Stream<Word> words() {
+        return Arrays.stream(Sort.values()).flatMap(sort -> vocabulary.get().words(sort).stream());
+    }
+
+    private ImmutableSet<String> known() throws IOException {
+        return Streams.concat(
+                        console.algorithms().scenarios().names().stream(),
+                        Glossary.terms().keySet().stream(),
+                        words().map(Word::name),
+                        keys.get().stream().map(ScenarioKey::name))
                 .collect(ImmutableSet.toImmutableSet());
     }
 

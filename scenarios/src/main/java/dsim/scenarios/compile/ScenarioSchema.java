@@ -13,11 +13,15 @@ public final class ScenarioSchema {
 
     /** The schema (draft 2020-12) of scenarios for the algorithms of a registry, terminated by a line end. */
     public static String of(AlgorithmRegistry registry) {
-        return JsonPrinter.print(ImmutableMap.<String, Object>builder()
+        return JsonPrinter.print(json(registry));
+    }
+
+    static ImmutableMap<String, Object> json(AlgorithmRegistry registry) {
+        return ImmutableMap.<String, Object>builder()
                 .put("$schema", "https://json-schema.org/draft/2020-12/schema")
                 .put("title", "dsim scenario, format " + Scenario.FORMAT)
                 .putAll(new ScenarioFormat(registry).schema())
                 .put("$defs", Json.object("target", TargetType.definition()))
-                .buildOrThrow());
+                .buildOrThrow();
     }
 }
