@@ -37,7 +37,7 @@ LATE_ROUNDS_MAX = 3
 Identity = tuple[int, ...]
 
 Unmet = Iterator[tuple[str, float, list[str]]]
-"""What a member has neglected, when, and the nodes that this concerns."""
+"""The neglected duties of members: each has a reason, a time, and the nodes that it concerns."""
 
 
 @dataclass

@@ -1,4 +1,4 @@
-"""What Linux knows of a socket: buffers, state and pending error. dsim's events change it."""
+"""The state that Linux keeps for a socket, such as its buffers and pending error. dsim's events change it."""
 
 from __future__ import annotations
 
@@ -396,7 +396,7 @@ def share_descriptors() -> None:
 
 
 def export_state() -> tuple[Any, ...]:
-    """What all processes of the node share. Unpickling it updates the sockets that the receiver has."""
+    """The state of this module that all processes of the node share. Unpickling it updates the sockets that the receiver has."""
     return _open, _bound, _last_serial, _last_number
 
 

@@ -241,7 +241,7 @@ def _redirect_history(readline: Any) -> None:
 
 
 def flush_all() -> None:
-    """What an orderly exit does. A crash loses what is buffered."""
+    """Flushes the open files, as an orderly exit does. A crash loses what is buffered."""
     for reference in list(_open_files):
         with contextlib.suppress(OSError, ValueError):
             if file := reference():

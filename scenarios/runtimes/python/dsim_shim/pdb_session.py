@@ -14,7 +14,7 @@ from typing import Any
 from . import channel, identity, reports, scheduler
 
 _STILL_HOOKS = {"__dsim_round__": lambda: None, "__dsim_switch__": lambda _key, value=None: value}
-"""What an expression calls of the program must not switch threads."""
+"""If an expression in the debugger calls the program, that call must not switch threads."""
 
 
 class _Terminal:

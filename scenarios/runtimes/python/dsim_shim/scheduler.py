@@ -88,7 +88,7 @@ def begin_step(uptime: int) -> None:
 
 
 def export_state() -> tuple[int, ...]:
-    """What all processes of the node share."""
+    """The state of this module that all processes of the node share."""
     return step_time, now, switches, _steps
 
 

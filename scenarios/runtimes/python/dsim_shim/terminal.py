@@ -46,7 +46,7 @@ keyboard = Keyboard()
 screen = Lines("")
 
 descriptors: dict[int, Keyboard | Lines] = {0: keyboard, 1: screen, 2: screen}
-"""Those that lead to the terminal, and those that `os.dup2` has led from the screen to a file."""
+"""The descriptors of the terminal, and the descriptors that `os.dup2` has redirected from the screen to a file."""
 
 
 def is_keyboard(descriptor: int) -> bool:

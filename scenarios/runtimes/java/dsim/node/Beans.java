@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the management beans report from edition 4: an idle machine, and a JVM that neither collects nor compiles. */
+/** Makes the management beans report an idle machine, and a JVM that neither collects nor compiles. It applies from edition 4. */
 public final class Beans {
 
     private static final String JVM = "sun/management/VMManagementImpl.";

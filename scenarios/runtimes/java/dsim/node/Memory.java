@@ -22,7 +22,7 @@ public final class Memory {
 
     private static final List<Object> REFERENTS = new ArrayList<>();
 
-    /** Those of the direct buffers. The thread of the JDK that would run them never gets the baton. */
+    /** The cleaners of the direct buffers. The thread of the JDK that would run them never gets the baton. */
     private static final List<Reference<?>> CLEANERS = new ArrayList<>();
 
     private static boolean isCleanerOfBuffer;

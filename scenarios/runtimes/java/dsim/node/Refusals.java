@@ -8,7 +8,7 @@ import java.net.URL;
 import java.security.CodeSource;
 import org.jspecify.annotations.Nullable;
 
-/** What would reach the real machine. Native methods that nothing simulates are refused too: see {@code NativeMethods}. */
+/** Refuses the calls that would reach the real machine. Native methods that nothing simulates are refused too: see {@code NativeMethods}. */
 @SuppressWarnings("DoNotCallSuggester") // only rewritten code calls them
 public final class Refusals {
 

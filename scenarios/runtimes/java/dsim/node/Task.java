@@ -12,7 +12,7 @@ final class Task {
     @Nullable
     Thread thread;
 
-    /** What it waits for, at most until the deadline. */
+    /** The condition for which the thread waits, at most until the deadline. */
     @Nullable
     BooleanSupplier condition;
 
@@ -26,11 +26,11 @@ final class Task {
     boolean isNapping;
     boolean isSuspended;
 
-    /** What {@code Thread.stop} has left for it to throw. */
+    /** The exception that {@code Thread.stop} has left for the thread to throw. */
     @Nullable
     Throwable stop;
 
-    /** What it has done since it has last waited: see {@link BusyLoops}. */
+    /** The amount of work since the thread last waited: see {@link BusyLoops}. */
     int work;
 
     int naps;

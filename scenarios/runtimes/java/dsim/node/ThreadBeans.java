@@ -13,7 +13,7 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code ThreadMXBean} reports from edition 4. For the JVM, each thread only waits for the baton. */
+/** Makes {@code ThreadMXBean} report the simulated state of threads, from edition 4. For the JVM, each thread only waits for the baton. */
 public final class ThreadBeans {
 
     private static final String THREADS = "sun/management/ThreadImpl.";

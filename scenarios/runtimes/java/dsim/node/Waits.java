@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which threads a thread waits for. A wait with a timeout does not count, nor does one for something that any thread can give, such
+ * Finds the threads for which a thread waits. A wait with a timeout does not count, nor does one for something that any thread can give, such
  * as a notification or the permit of a semaphore.
  */
 public final class Waits {

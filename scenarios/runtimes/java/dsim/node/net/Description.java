@@ -17,7 +17,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a message is, for dsim's reports. It is found without running any code of the program. */
+/** The description of a message for dsim's reports. It is found without running any code of the program. */
 final class Description {
 
     /** The type of the answer to a remote call. */

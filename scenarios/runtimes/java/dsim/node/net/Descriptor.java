@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** The simulated object behind the number of a file descriptor. The numbers are beyond those of real files. */
 abstract class Descriptor {
 
-    /** What the JDK's system calls return for {@code EAGAIN}. */
+    /** The value that the JDK's system calls return for {@code EAGAIN}. */
     static final int WOULD_BLOCK = -2;
 
-    /** What they return for {@code EINTR}. The JDK then finds that another thread has closed the socket. */
+    /** The value that the JDK's system calls return for {@code EINTR}. The JDK then finds that another thread has closed the socket. */
     static final int INTERRUPTED = -3;
 
     /** The default hard limit of Linux, to which a JVM raises its own. */

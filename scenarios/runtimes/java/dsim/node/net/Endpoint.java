@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What Linux knows of any socket: addresses and options. dsim's events change it. */
+/** The state that Linux keeps for any socket: addresses and options. dsim's events change it. */
 public abstract class Endpoint extends Descriptor {
 
     /** By the numbers under which dsim knows them. */

@@ -29,7 +29,7 @@ final class Outbox {
     private static @Nullable Description heldAs;
     private static boolean holdsSingleBytes;
 
-    /** What the running thread is about to write; it is valid in one turn of the thread. */
+    /** The description of the message that the running thread is about to write. It is valid for one turn of the thread. */
     private static @Nullable Description announced;
 
     private static long announcedInTurn;

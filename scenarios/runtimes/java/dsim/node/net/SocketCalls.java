@@ -23,7 +23,7 @@ public final class SocketCalls {
     private static final int SHUT_RD = 0;
     private static final int SHUT_WR = 1;
 
-    /** What Java reports on Linux. */
+    /** The size of the buffer that Java reports on Linux. */
     private static final int RECEIVE_BUFFER_BYTES = 65_536;
 
     private static final int SEND_BUFFER_BYTES = 8192;

@@ -120,7 +120,7 @@ final class TcpSocket extends Endpoint implements Waits.RemoteCall {
         return count;
     }
 
-    /** What has arrived before a reset can still be read. */
+    /** Reads received bytes. Bytes that arrived before a reset can still be read. */
     @Override
     int read(long address, int length) throws IOException {
         Outbox.endMessage();

@@ -15,7 +15,7 @@ public final class Transfers {
     private static final String STREAM = "sun/nio/ch/SocketDispatcher.";
     private static final String DATAGRAM = "sun/nio/ch/DatagramDispatcher.";
 
-    /** What makes the JDK copy the bytes itself. */
+    /** The return value that makes the JDK copy the bytes itself. */
     private static final int UNSUPPORTED = -4;
 
     private Transfers() {}

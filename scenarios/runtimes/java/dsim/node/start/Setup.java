@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What dsim tells a process before it runs: lines with a key and its values, up to an empty line. */
+/** The settings that dsim sends to a process before it runs: lines with a key and its values, up to an empty line. */
 final class Setup {
 
     private final Map<String, List<String>> values = new HashMap<>();

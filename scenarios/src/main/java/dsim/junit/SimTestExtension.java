@@ -31,7 +31,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
     /** Selects a single seed: a configuration parameter of JUnit, and so a system property. */
     static final String SEED_PROPERTY = "seed";
 
-    /** The same for Gradle, which passes the environment to tests, but no properties. */
+    /** The variable that selects a seed under Gradle, which passes the environment to tests, but no properties. */
     static final String SEED_VARIABLE = "DSIM_TEST_SEED";
 
     private static final int DEFAULT_SEEDS = 100;

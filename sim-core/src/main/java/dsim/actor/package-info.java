@@ -1,5 +1,5 @@
 /**
- * All that an algorithm knows of its environment. An {@link dsim.actor.Actor} uses a {@link dsim.actor.Context}, and runs
+ * The interface between an algorithm and its environment. An {@link dsim.actor.Actor} uses a {@link dsim.actor.Context}, and runs
  * unchanged in the simulator and on sockets.
  */
 @NullMarked

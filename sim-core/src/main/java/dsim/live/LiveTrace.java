@@ -46,7 +46,7 @@ final class LiveTrace {
 
         private static final long serialVersionUID = 1;
 
-        /** What the sink threw. */
+        /** The exception that the sink threw. */
         final Throwable thrown;
 
         SinkFailure(Throwable thrown) {

@@ -1,6 +1,6 @@
 package dsim.sim;
 
-/** Which messages a simulation encodes to bytes and decodes again. */
+/** Selects which messages a simulation encodes to bytes and decodes again. */
 public enum Encoding {
 
     /** Messages between nodes with different transports. */

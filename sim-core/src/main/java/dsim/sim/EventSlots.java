@@ -8,7 +8,7 @@ import java.util.Arrays;
  */
 final class EventSlots {
 
-    /** What happens at an event. */
+    /** The kinds of scheduled events. */
     enum Kind {
         FAULT,
         FAULT_END,

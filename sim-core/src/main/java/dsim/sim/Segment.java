@@ -3,7 +3,7 @@ package dsim.sim;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What one side of a connection between actors sends: a message, or a step of opening or closing. */
+/** The unit that one side of a connection between actors sends: a message, or a step of opening or closing. */
 final class Segment {
 
     /** The ordinal is part of segment ids. */

@@ -2,7 +2,7 @@ package dsim.trace;
 
 import dsim.actor.ByteString;
 
-/** What the digest covers of the subject of an event. */
+/** The form in which the subject of an event goes into the digest. */
 final class Digested {
 
     /** The name and the components of this record are format: its fingerprints are in stored digests. */

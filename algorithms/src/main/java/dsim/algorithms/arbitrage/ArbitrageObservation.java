@@ -4,7 +4,7 @@ import dsim.actor.Address;
 import dsim.actor.Observation;
 import java.time.Duration;
 
-/** What a detector reports for checks, metrics and the narration. */
+/** The events that a detector reports for checks, metrics and the narration. */
 public sealed interface ArbitrageObservation extends Observation {
 
     /** A subscription request was sent. */

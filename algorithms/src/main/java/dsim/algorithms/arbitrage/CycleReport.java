@@ -18,7 +18,7 @@ import dsim.trace.TraceEvent;
 import java.util.IntSummaryStatistics;
 import java.util.Optional;
 
-/** What the detectors of a run have found. Detectors receive the same quotes, so their counts are compared and not added. */
+/** Reports the profitable cycles that the detectors of a run have found. Detectors receive the same quotes, so their counts are compared and not added. */
 final class CycleReport implements ReportObserver {
 
     private static final int DETECTORS_MAX = 4;

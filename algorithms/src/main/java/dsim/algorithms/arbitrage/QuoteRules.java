@@ -4,7 +4,7 @@ import dsim.algorithm.Param;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Which quotes take effect, and which cycles are profitable. */
+/** The rules that decide which quotes take effect, and which cycles are profitable. */
 public record QuoteRules(
         @Param(value = "maximum age of a quote", byDefault = "1.5s", min = "1us")
         Duration maxAge,

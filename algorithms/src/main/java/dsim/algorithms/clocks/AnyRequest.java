@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The side of a server in the dialect {@code epoch}, as published servers have it: they do not look at the request. */
 final class AnyRequest implements Transport<CristianMessage>, Codec<CristianMessage> {
 
-    /** What the server receives when a client connects, which may or may not send a request. */
+    /** The request that the server receives as soon as a client connects, since a client need not send one. */
     static final TimeRequest CONNECTED = new TimeRequest(-1);
 
     @Override

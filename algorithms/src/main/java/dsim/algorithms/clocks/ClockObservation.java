@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What nodes report about their clocks. */
+/** The readings and changes that nodes report about their clocks. */
 public sealed interface ClockObservation extends Observation {
 
-    /** What the node's clock shows at this moment, and how close it claims to be to another one. */
+    /** A reading of the node's clock, and how close the node claims to be to another clock. */
     record ClockRead(Instant clock, Optional<Claim> claim) implements ClockObservation {}
 
     /** A node's own account of its clock: at most this far from the clock of another node. */

@@ -17,7 +17,7 @@ public sealed interface CourseMessage {
     /** The correction in seconds that the master sends to a slave: second dialect. */
     record AddSeconds(long seconds) implements CourseMessage {}
 
-    /** What a slave's clock shows, unasked: first dialect. */
+    /** The time on a slave's clock, which the slave sends without being asked in the first dialect. */
     record ClockReport(Instant clock) implements CourseMessage {}
 
     /** The time that the master sends to a slave: first dialect. */

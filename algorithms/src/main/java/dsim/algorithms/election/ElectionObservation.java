@@ -2,7 +2,7 @@ package dsim.algorithms.election;
 
 import dsim.actor.Observation;
 
-/** What the nodes of all elections report. Checks, metrics and narrations depend on nothing else of them. */
+/** The events that nodes report in any election algorithm. Checks, metrics and narrations depend on nothing else of them. */
 public sealed interface ElectionObservation extends Observation {
 
     /**

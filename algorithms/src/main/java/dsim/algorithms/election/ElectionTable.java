@@ -101,7 +101,7 @@ final class ElectionTable implements ReportObserver {
         return Numbers.grouped(costs.size()) + " elections cost " + sum + " (" + each + ").";
     }
 
-    /** What has made the elections many, or else expensive. */
+    /** Explains why there were many elections, or else why they were expensive. */
     private String causes() {
         ImmutableList<ObservedElection> all = history.elections();
         long falseAlarms =

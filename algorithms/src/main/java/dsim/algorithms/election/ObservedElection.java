@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** What happened in one election of a run. {@link ElectionHistory} fills it; the table of elections and theory read it. */
+/** One election of a run, as the trace shows it. {@link ElectionHistory} fills it; the table of elections and theory read it. */
 public final class ObservedElection {
 
     record Sent(long atNanos, boolean isOk) {}

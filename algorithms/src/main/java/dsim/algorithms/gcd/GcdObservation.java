@@ -8,7 +8,7 @@ import dsim.algorithms.election.ProcessId;
 import java.time.Duration;
 import java.util.Locale;
 
-/** What the nodes of labs 1 and 2 report, besides elections. */
+/** The events that the nodes of labs 1 and 2 report, apart from elections. */
 public sealed interface GcdObservation extends Observation {
 
     record Registered(ProcessId id, Address listener, int members) implements GcdObservation {}

@@ -13,7 +13,7 @@ import dsim.codec.Addressed;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What is said in a group with a GCD, in whatever dialect. */
+/** The messages of a group with a GCD, independent of their dialect. */
 public sealed interface GroupMessage {
 
     /** The messages that an election costs, in the words of the textbooks. */

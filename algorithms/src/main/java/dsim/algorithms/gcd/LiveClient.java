@@ -67,7 +67,7 @@ final class LiveClient implements LiveObserver {
         return "the GCD at " + gcd + " answers '" + refused.answer() + "'" + hint(gcd, refused.answer());
     }
 
-    /** What helps, by the words of the published daemons. */
+    /** Advice for a client that was refused, chosen by the answers that the published daemons give. */
     private static String hint(Address gcd, String answer) {
         if (answer.equals("Malformed message")) {
             return "; a GCD of lab 2 does so: use 'live bully " + gcd + "'";

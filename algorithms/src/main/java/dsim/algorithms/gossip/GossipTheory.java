@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What theory predicts for a gossip network. Each statement names its conditions, or is left out if the run does not meet
+ * The predictions of theory for a gossip network. Each statement names its conditions, or is left out if the run does not meet
  * them. The README of this package names the sources.
  *
  * @param peers number of peers

@@ -5,7 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.Observation;
 import java.time.Duration;
 
-/** What a price feed reports for checks, metrics and the narration. */
+/** The events that a price feed reports for checks, metrics and the narration. */
 public sealed interface FeedObservation extends Observation {
 
     /**

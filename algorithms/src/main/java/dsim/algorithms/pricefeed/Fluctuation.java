@@ -162,7 +162,7 @@ final class Fluctuation {
         return new Quote(micros, base, in, config.layout().rounded(price));
     }
 
-    /** The same cycle in the opposite direction, beginning with the same currency. */
+    /** Reverses a cycle, and keeps its first currency. */
     private static ImmutableList<Currency> backwards(ImmutableList<Currency> cycle) {
         return ImmutableList.<Currency>builder()
                 .add(cycle.get(0))

@@ -39,7 +39,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
         HEARTBEAT
     }
 
-    /** What survives a crash. */
+    /** The state that survives a crash. */
     record Saved(long term, Optional<Address> vote, ImmutableList<Entry> log) {}
 
     enum Role {

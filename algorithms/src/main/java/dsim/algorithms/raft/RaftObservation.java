@@ -2,7 +2,7 @@ package dsim.algorithms.raft;
 
 import dsim.actor.Observation;
 
-/** What Raft nodes report. */
+/** The events that Raft nodes report. */
 sealed interface RaftObservation extends Observation {
 
     /** A majority has voted for the node. */

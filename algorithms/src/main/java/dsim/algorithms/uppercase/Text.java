@@ -11,7 +11,7 @@ import java.util.Locale;
  */
 public record Text(String text, int cutBytes) {
 
-    /** What a program of the course reads at a time. */
+    /** The number of bytes that a program of the course reads at a time. */
     public static final int MAX_BYTES = 2048;
 
     public static Text of(String text) {

@@ -3,7 +3,7 @@ package dsim.algorithms.uppercase;
 import dsim.actor.Address;
 import dsim.actor.Observation;
 
-/** What clients and servers report. */
+/** The events that clients and servers report. */
 public sealed interface UppercaseObservation extends Observation {
 
     record Asked(Address server) implements UppercaseObservation {}

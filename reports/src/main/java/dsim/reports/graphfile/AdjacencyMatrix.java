@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * A square table in which every number but 0 is an edge. The names of the nodes may stand above it, to its left, or both.
  *
- * @param names those above the columns; empty if there are none
+ * @param names the names above the columns; empty if there are none
  * @param rows the rows below them
  * @param left the number of cells before the entries of a row: 1 for a name, or 0
  */

@@ -6,7 +6,7 @@ import dsim.document.Status;
 import dsim.document.Table;
 import java.util.Optional;
 
-/** What all formats for people say first and last about a document. */
+/** The first and last lines of a document, which the text and the HTML page share. */
 final class Headline {
 
     private Headline() {}

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the text of a cell says. */
+/** Interprets the text of a cell. */
 public final class Cells {
 
     /** The error values of spreadsheets, such as {@code #N/A} and {@code #DIV/0!}, also in other languages. */

@@ -149,7 +149,7 @@ public final class NumberSample {
                 + (errors > REPORTED_MAX ? "\n... and " + (errors - REPORTED_MAX) + " more" : "");
     }
 
-    /** What was read and what was left out. */
+    /** Says how many values were read, and what was skipped. */
     public String summary() {
         boolean isList = columns.value().isEmpty();
         return (isList ? "all numbers of " : "")

@@ -3,7 +3,7 @@ package dsim.reports.table;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What stands between the cells of a row. */
+/** The character between the cells of a row. */
 public enum Separator {
     TAB('\t', ""),
     SEMICOLON(';', ""),

@@ -3,7 +3,7 @@ package dsim.reports.table;
 import java.util.Optional;
 
 /**
- * What the user has said about a table.
+ * The options that the user has given for reading a table.
  *
  * @param hasColumns whether an option implies several columns
  */

@@ -4,7 +4,7 @@ const FLIGHT_MIN = 350, CROSS_STAYS = 800;
 /** The most messages that are drawn at once. */
 const FLIGHTS_MAX = 2000;
 
-/** What is to be seen at a time of the playing and of the run: the nodes with their states, the messages on their way, and the cuts. */
+/** The picture at one moment of the playback and of the run: the nodes with their states, the messages on their way, and the cuts. */
 function momentAt(run, pace, millis, nanos) {
   const {places, width} = run.scene, looks = looksAt(run, nanos);
   const isNow = span => span.from <= nanos && (nanos < span.to || span.to >= run.end);

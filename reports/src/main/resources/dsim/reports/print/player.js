@@ -166,7 +166,7 @@ function createPlayer(parent, colours, onTime) {
       fillTypes(run, types, colour);
       draw();
     },
-    /** What is drawn, for programs. */
+    /** The current picture as data, for scripts and tests. */
     drawn: () => moment && {nanos: moment.nanos, isPlaying, caption: headline.textContent, length: pace.length,
       nodes: moment.nodes.map(({name, outage, roles, point, look, written = []}) =>
         ({name, outage, point, roles: roles.map(role => role.label), look, written})),

@@ -13,7 +13,7 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     return [...(cut(x1) || [x1, y1]), ...(cut(x2) || [x2, y2])];
   }
 
-  /** What differs from the run before lies on a bright ground; messages that are no longer sent are dashed. */
+  /** Highlights the differences from the previous run. Messages that are no longer sent are dashed. */
   function drawDifferences() {
     pen.strokeStyle = pen.fillStyle = colour.series[1];
     pen.globalAlpha = 0.35;
@@ -121,7 +121,7 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     if (Math.abs(y2 - y1) > 20 && x >= left && !isNamed(text, x, y)) label(text, x, y);
   }
 
-  /** What else happens at the nodes: observations, timers, actions of clients. Empty if it is too much to draw. */
+  /** The visible events other than messages: observations, timers and actions of clients. Empty if it is too much to draw. */
   function visibleEvents() {
     const begin = first(run.kind.length, i => position(i) >= from);
     const visible = [];

@@ -1,6 +1,6 @@
 // The differences between two runs of a scenario.
 
-/** What an event is, in any run of a scenario: both ends of a message are the same. */
+/** A key that identifies an event in any run of a scenario. Both ends of a message have the same key. */
 function keyOf(run, event) {
   const sent = run.origin(event);
   return run.kind[sent] === run.SEND ? identity(run, sent)

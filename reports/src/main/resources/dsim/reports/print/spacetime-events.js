@@ -1,4 +1,4 @@
-// What the events of a run are, and how they depend on each other.
+// Describes the events of a run, and finds how they depend on each other.
 
 const seconds = (nanos, digits = 6) => (nanos / 1e9).toFixed(digits).replace(/(\.\d{3}\d*?)0+$/, '$1') + ' s';
 
@@ -17,7 +17,7 @@ function readable(text) {
       .replace(/\b2000-01-01T([\d:.]+)Z/g, '$1').replaceAll('[]', 'none').replaceAll('[', '(').replaceAll(']', ')');
 }
 
-/** What an event is about. Only a text that is a record as a whole is put into words: the others are those of programs. */
+/** The subject of an event, in readable form. Only a text that is a record as a whole is put into words: the others are those of programs. */
 const inPlainWords = (run, event) => /^[A-Z]\w*\[.*[\]…]$/.test(content(run, event)) ? readable(content(run, event)) : content(run, event);
 
 /** Such as p1->p3 Election#2. */
@@ -65,7 +65,7 @@ function sentence(run, event) {
 /** Whether a node can react to an event of this kind. */
 const isInput = (run, event) => ['deliver', 'timer', 'action', 'start', 'disconnect', 'resume'].includes(run.kinds[run.kind[event]]);
 
-/** What a node reacted to when it did this; of a message that arrives or is lost, its sending. */
+/** The event to which a node was reacting. For a message that arrives or is lost, this is its sending. */
 function cause(run, event) {
   if (run.isEnd(event) || run.kinds[run.kind[event]] === 'timer') return run.link[event];
   let answer = -1; // of its storage
@@ -99,7 +99,7 @@ function effects(run, event) {
   return result;
 }
 
-/** All that can have influenced an event, and all that it can have influenced (happened-before, L. Lamport, 1978). */
+/** The events that can have influenced an event, and the events that it can have influenced (happened-before, L. Lamport, 1978). */
 function influence(run, event) {
   const inside = new Uint8Array(run.kind.length);
   const last = new Int32Array(run.nodes.length).fill(-1);

@@ -153,7 +153,7 @@ function spaceTime(root, link = () => {}) {
         refresh();
       }
     },
-    /** What is in sight, for programs: the centre in nanoseconds or events, and the identities of the messages. */
+    /** The visible part as data, for scripts and tests: its centre in nanoseconds or events, and the identities of its messages. */
     visible() {
       const {run, from, to, selected} = view, messages = [];
       view.eachArrow(a => messages.push(identity(run, run.from[a])));

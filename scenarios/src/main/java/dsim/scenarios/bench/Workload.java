@@ -21,7 +21,7 @@ public enum Workload {
 
     /** N clients of one server, each with a connection; messages are encoded to bytes and decoded. */
     STREAM("delivered message", true, Streams::encoded, 1_000),
-    /** The same clients and server, which pass their messages as objects, as the actors of most scenarios do. */
+    /** Like {@link #STREAM}, but the messages are passed as objects, as in most scenarios. */
     STREAM_UNENCODED("delivered message", true, Streams::unencoded, 1_000),
 
     /** 'run' of an election among N nodes whose leader crashes; for N = 10,000, of gossip-ten-thousand. */

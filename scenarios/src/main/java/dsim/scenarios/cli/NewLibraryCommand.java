@@ -49,7 +49,7 @@ final class NewLibraryCommand implements Callable<Integer> {
         };
     }
 
-    /** What a {@code pom.xml} needs to use the repository. */
+    /** The lines that a {@code pom.xml} needs to use the repository. */
     static String snippet() throws IOException {
         return Resources.toString(
                         Resources.getResource(NewLibraryCommand.class, "library/library.xml"), StandardCharsets.UTF_8)

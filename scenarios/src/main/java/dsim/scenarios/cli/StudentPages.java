@@ -37,7 +37,7 @@ final class StudentPages {
     /**
      * The files of a student.
      *
-     * @param name that of the page, without its directory
+     * @param name the file name of the page, without its directory
      * @param files their content, by their paths
      */
     record Page(String student, String name, ImmutableMap<Path, String> files) {}

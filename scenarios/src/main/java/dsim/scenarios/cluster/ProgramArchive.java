@@ -25,7 +25,7 @@ import java.util.zip.ZipOutputStream;
  * The files of a scenario's programs on their way to other machines. The archive has those that a record hashes, under their
  * absolute paths, so that relative paths between them hold.
  *
- * @param name that of the archive's file; it follows from the content
+ * @param name the name of the archive's file, which follows from its content
  * @param directory the one from which the paths of the scenario start
  * @param languages such as {@code Python 3.11.7}
  * @param files as in {@link ProgramVersion}

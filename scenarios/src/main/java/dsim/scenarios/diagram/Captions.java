@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What is said below the picture of a run, by the time in nanoseconds. */
+/** The captions below the picture of a run, by their time in nanoseconds. */
 final class Captions {
 
     private static final int LISTED_MAX = 100;
@@ -58,7 +58,7 @@ final class Captions {
         return returns;
     }
 
-    /** Those in the list beside the picture, for which the player also slows down. */
+    /** The captions in the list beside the picture. The player also slows down for them. */
     NavigableMap<Long, String> listed() {
         return important.size() <= LISTED_MAX ? important : story;
     }

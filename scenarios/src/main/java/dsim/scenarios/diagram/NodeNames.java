@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class NodeNames {
 
-    /** Those of the scenario first. */
+    /** The names of all nodes, beginning with the nodes of the scenario. */
     final ImmutableList<String> all;
 
     private final Map<String, String> aliases;

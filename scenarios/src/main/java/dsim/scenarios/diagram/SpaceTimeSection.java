@@ -73,7 +73,7 @@ final class SpaceTimeSection {
                 .orElse(result.virtualNanos());
     }
 
-    /** Which texts there is room for, from an event outwards. */
+    /** Chooses the texts that fit into the page, beginning at one event and going outwards. */
     private boolean[] textsAround(int focus) {
         boolean[] hasText = new boolean[recorded.texts.size()];
         int length = 0;

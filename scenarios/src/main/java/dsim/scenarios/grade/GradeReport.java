@@ -42,7 +42,7 @@ public record GradeReport(
     /**
      * Creates the reports.
      *
-     * @param marks those of the reference solution and of the students, which show the duties
+     * @param marks the marks of the reference solution and of the students, which show the duties
      */
     public static GradeReport of(
             String scenario, ImmutableList<Seed> seeds, Collection<Variation> leftOut, Stream<Mark> marks) {
@@ -177,7 +177,7 @@ public record GradeReport(
                         .build());
     }
 
-    /** What was observed, where the kind of the finding or the name of a check says too little. */
+    /** The observation behind a mark, where the kind of the finding or the name of a check says too little. */
     private static String detail(Mark mark) {
         Mark.Finding finding = mark.finding();
         return switch (finding.kind()) {

@@ -39,7 +39,7 @@ import java.util.function.Predicate;
 public final class Grading {
 
     /**
-     * What all students get.
+     * The seeds and the limit, which are the same for all students.
      *
      * @param isAimed whether random faults {@linkplain Aim aim} at messages
      * @param runLimit the processor time for one run
@@ -116,7 +116,7 @@ public final class Grading {
         return mark.needing(new Mark.Need(needed, without.result() == Mark.Result.PASSED));
     }
 
-    /** What fails only with variations, or else why only they keep a student from passing. */
+    /** The duties that fail only with variations, or else the reason why only variations keep a student from passing. */
     private Optional<Mark.Varied> worsening(Mark plain, Mark varied) {
         Map<Duty.Id, String> further = Maps.difference(varied.checks(), plain.checks()).entriesOnlyOnLeft();
         for (int i = 0; i < varied.runs().size(); i++) {

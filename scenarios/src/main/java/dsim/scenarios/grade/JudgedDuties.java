@@ -35,7 +35,7 @@ final class JudgedDuties implements Duty.Listener {
     /**
      * The duties of a finished run. None passes if the run was not the test that the scenario plans.
      *
-     * @param checks those with points, by their position in the scenario
+     * @param checks the checks with points, by their position in the scenario
      * @param planned how many of the faults were not drawn
      */
     ImmutableList<Duty> of(RunResult result, Map<Integer, Duty> checks, int planned) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The result of one student. A pass needs evidence in every seed, a failure is the program's own, and all else is open.
  *
- * @param variations those that the seeds drew
+ * @param variations the variations that the seeds drew
  * @param runs in the order of the seeds; they end early where further seeds would tell nothing new
  * @param obstacle why the next run had no result
  * @param need the variations without which the first failing or untested seed passes
@@ -51,7 +51,7 @@ public record Mark(
      *
      * @param what the duties or checks that fail, or why the result is open
      * @param needs the variations that this needs, in words
-     * @param variations those that the seeds drew
+     * @param variations the variations that the seeds drew
      */
     public record Varied(String what, String needs, Finding finding, ImmutableSet<Variation> variations) {
 
@@ -245,7 +245,7 @@ public record Mark(
         return run.ownFailures(hasOtherWording()).stream().flatMap(run::byDuty).toList();
     }
 
-    /** What some variations have changed in the run that decides this mark. */
+    /** The names of some variations, as they apply to the run that decides this mark. */
     String nouns(List<Variation> some) {
         int run = finding().run;
         return run < runs.size() ? runs.get(run).nouns(some) : Variation.nouns(some);

@@ -70,7 +70,7 @@ public final class StudentFiles implements ResourceLoader {
         return true;
     }
 
-    /** What the scenario has asked for in vain, and what the folder has instead. */
+    /** The files that the scenario needs and the folder lacks, and the programs that the folder contains instead. */
     public Optional<Submission.Lack> lack() {
         if (missing.isEmpty()) {
             return Optional.empty();

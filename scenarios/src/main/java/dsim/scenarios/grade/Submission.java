@@ -26,7 +26,7 @@ import java.util.Set;
  * The work of one student.
  *
  * @param draft the scenario with the student's folder and values, without variations
- * @param groups those that run the student's programs
+ * @param groups the groups that run the student's programs
  * @param teachers the groups that run the teacher's own programs
  * @param checksWithPoints by their position in the scenario
  * @param checkers the files of the checkers, by their position in the scenario

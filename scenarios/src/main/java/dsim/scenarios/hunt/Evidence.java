@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param lack why the run is {@linkplain RunOutcome#VACUOUS vacuous}; empty if it has another outcome
  * @param isCalm whether the run is {@linkplain RunOutcome#LEFT_OUT left out}
- * @param endings those of the programs by their nodes, except after an error, a crash or a pause
+ * @param endings how each node's program has ended, except after an error, a crash or a pause
  */
 public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending> endings) implements Serializable {
 

@@ -73,7 +73,7 @@ public record Failure(String check, String subject, String role, long atNanos, S
                 .orElse("");
     }
 
-    /** The same failure in another run; empty if that run does not have it. */
+    /** Finds this failure in another run; empty if that run does not have it. */
     Optional<Failure> in(RunResult other) {
         return other.verdicts().stream()
                 .filter(verdict -> !verdict.holds()

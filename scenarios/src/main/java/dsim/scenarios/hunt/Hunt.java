@@ -22,7 +22,7 @@ public record Hunt(
         Scenario scenario, String definition, Seed firstSeed, long seeds, boolean isSearch, boolean isAimed) {
 
     /**
-     * What was found.
+     * The result of a hunt.
      *
      * @param runs how many seeds were run, from the first on
      * @param failures by the index of the seed, from 0

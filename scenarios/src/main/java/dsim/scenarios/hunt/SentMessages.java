@@ -49,12 +49,12 @@ final class SentMessages implements TraceSink {
         }
     }
 
-    /** What links have dropped, in order. */
+    /** The messages that links have dropped, oldest first. */
     ImmutableList<Lost> lost() {
         return ImmutableList.copyOf(lost);
     }
 
-    /** What has arrived, in order. */
+    /** The delivered messages, oldest first. */
     ImmutableList<Delivered> delivered() {
         return ImmutableList.copyOf(delivered);
     }

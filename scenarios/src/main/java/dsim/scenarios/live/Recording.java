@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param origin the recording program
  * @param plan the run
  * @param addresses the addresses of the nodes by their names
- * @param options those of the live mode that are no parameters of its algorithm, in YAML; empty before release 0.3.0
+ * @param options the options of the live mode that are no parameters of its algorithm, in YAML; empty before release 0.3.0
  */
 public record Recording(
         Origin origin,

@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
 /** An expectation of a scenario about its run. */
 public sealed interface ExpectationSpec {
 
-    /** What a report says if the expectation holds, with {@code {value}} for what it has observed; may be empty. */
+    /** The sentence that a report prints if the expectation holds, with {@code {value}} for the observed value; may be empty. */
     String says();
 
     /** The condition holds after every event. */

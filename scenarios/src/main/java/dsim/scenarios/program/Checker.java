@@ -38,7 +38,7 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
     }
 
     /**
-     * What a checker says of a run.
+     * A checker's verdict on a run.
      *
      * @param status passed, failed, or vacuous if it cannot judge the run
      * @param reason empty if the run has passed

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What follows {@code java} in a terminal, with variables before it: options, then a source file, a class or {@code -jar FILE}, then
+ * The command line after {@code java}, with variables before it: options, then a source file, a class or {@code -jar FILE}, then
  * arguments. {@code rmiregistry} may take the place of the class.
  *
- * @param options those that the JVM of the node gets
+ * @param options the options that the JVM of the node gets
  * @param main the file or the class
  */
 public record JavaCommand(
@@ -34,7 +34,7 @@ public record JavaCommand(
     /** They change only the speed. */
     private static final Pattern IGNORED = Pattern.compile("-server|-client|-Xm[sn][0-9]+[kKmMgG]?|-XX:\\+Use\\w+GC");
 
-    /** What is started. */
+    /** The kind of file or class that the command starts. */
     public enum Kind {
         SOURCE,
         CLASS,

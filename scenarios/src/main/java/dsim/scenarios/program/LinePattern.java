@@ -64,7 +64,7 @@ public final class LinePattern {
                 || pattern.ignoringCase().match(word, true).isPresent();
     }
 
-    /** What a group matches in such a word. */
+    /** The text that a group matches if the pattern is applied to a whole word, in any letter case. */
     String groupInWord(String word, int number) {
         return pattern.ignoringCase()
                 .match(word, true)
@@ -72,7 +72,7 @@ public final class LinePattern {
                 .orElse("");
     }
 
-    /** What a group matches in a line; empty if it matches nothing. */
+    /** The text that a group matches in a line; empty if it matches nothing. */
     public String group(String line, int number) {
         return forms(line)
                 .flatMap(form -> pattern.match(form, false).stream())

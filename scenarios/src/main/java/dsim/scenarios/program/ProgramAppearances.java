@@ -17,7 +17,7 @@ import java.util.function.Function;
 /** Shows what the rules of {@code watch:} have read of each program: the text of {@code show}, or else its facts. */
 final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
-    /** What is known of a process. */
+    /** The known facts about one process. */
     private static final class Facts {
         private final List<String> locks = new ArrayList<>();
         private String shown = "";

@@ -31,7 +31,7 @@ public interface Programs extends AutoCloseable {
     }
 
     /**
-     * What the programs add to the result of their run.
+     * The warnings and counts that the programs add to the result of their run.
      *
      * @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
      * @param counts further metrics by name

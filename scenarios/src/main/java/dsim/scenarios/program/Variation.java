@@ -3,7 +3,7 @@ package dsim.scenarios.program;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** What differs between the real runs of a program, but between its simulated runs only if a key of its group says so. */
+/** A way in which the real runs of a program differ. Simulated runs differ in that way only if a key of the group says so. */
 public enum Variation {
     SWITCHES("switches", "anywhere", "thread switches"),
     WRITES("writes", "random", "TCP writes that merge or split"),

@@ -16,7 +16,7 @@ final class ClaimSentences {
 
     private ClaimSentences() {}
 
-    /** Those of the checks that were tested and hold. A run that ended early has none. */
+    /** The sentences of the checks that were tested and hold. A run that ended early has none. */
     static ImmutableList<String> of(RunResult result) {
         ImmutableList<ExpectationSpec> claims = result.scenario().claims();
         ImmutableList.Builder<String> sentences = ImmutableList.builder();

@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Who wrote a file, as the file states it.
+ * The release and build that wrote a file, as the file states them.
  *
  * @param format the version of the format that it was written in
  * @param revisions see {@link Correction#revisions}

@@ -1,5 +1,5 @@
 /**
- * What all stored files share: who wrote them, and how their results compare with a replay.
+ * The parts that all stored files share: which build wrote them, and how their results compare with a replay.
  *
  * <p>Internal: may change in any release.
  */

@@ -40,7 +40,7 @@ public final class WorkerPool {
         work(() -> jobs, next, work, done);
     }
 
-    /** The same with a number of threads that may change, also while tasks are running. */
+    /** Runs tasks on a number of threads that may change, also while tasks are running. */
     public static <T, R> void work(
             IntSupplier jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
         BlockingQueue<Finished<T, R>> results = new LinkedBlockingQueue<>();

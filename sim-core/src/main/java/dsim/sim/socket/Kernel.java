@@ -10,7 +10,7 @@ import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What sockets need of the simulation. Nodes are given by addresses that carry their index. */
+/** The services of the simulation that sockets need. Nodes are given by addresses that carry their index. */
 public interface Kernel {
 
     /** True time since the run began, in nanoseconds. */

@@ -33,7 +33,7 @@ record SocketBuffers(int sendOption, int receiveOption) {
     }
 
     /**
-     * What a datagram takes of a receive buffer, as measured on the loopback interface of Linux: a block for the data, its headers and
+     * The bytes that a datagram occupies in a receive buffer, as measured on Linux's loopback: a block for the data, its headers and
      * the kernel's notes, and a descriptor. Beyond 16 KiB, the data is in pages of its own.
      */
     static int memoryOf(int datagramBytes) {

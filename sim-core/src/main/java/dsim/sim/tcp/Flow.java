@@ -35,7 +35,7 @@ public final class Flow {
                     segment -> segment.end)
             .thenComparingLong(segment -> segment.completeWrites);
 
-    /** What a flow needs of its connection and of the simulation. */
+    /** The services that a flow needs from its connection and from the simulation. */
     public interface Connection {
 
         long now();
@@ -70,7 +70,7 @@ public final class Flow {
     /** Transmitted, and neither acknowledged nor known to be lost, in the order of transmission. */
     private final ArrayDeque<Segment> inFlight = new ArrayDeque<>(1);
 
-    /** Those of them that still wait for a line. */
+    /** The sent segments that still wait in the queue of a line. */
     private final List<Segment> queued = new ArrayList<>();
 
     /** The number of those that will not arrive. */

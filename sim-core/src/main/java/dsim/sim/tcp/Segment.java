@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /** The bytes that travel in one packet: a part of a write, or several small writes. */
 final class Segment {
 
-    /** What is left of Ethernet's 1,500 bytes after the headers and options that Linux sends. */
+    /** The bytes that remain of Ethernet's 1,500 after the headers and options that Linux sends. */
     static final int BYTES_MAX = 1448;
 
     static final int HEADER_BYTES = 40;

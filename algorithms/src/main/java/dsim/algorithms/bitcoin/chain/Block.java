@@ -85,7 +85,7 @@ public record Block(BlockHeader header, ImmutableList<Transaction> transactions)
     }
 
     /**
-     * The same header with a changed transaction.
+     * A copy of this block with one changed transaction, and with the same header.
      *
      * @throws IndexOutOfBoundsException if there is no such transaction
      */

@@ -3,7 +3,7 @@ package dsim.algorithms.bitcoin.chain;
 import com.google.common.collect.ImmutableMap;
 import java.math.BigInteger;
 
-/** What is known of the main network without asking a peer. A hash fixes its block and, through their links, all earlier ones. */
+/** The blocks of the main network that are known without asking a peer. A hash fixes its block and, through their links, all earlier ones. */
 public final class KnownBlocks {
 
     /**

@@ -131,7 +131,7 @@ public sealed interface ClientObservation extends Observation {
 
     record Done() implements ClientObservation {}
 
-    /** What a peer sends when a submitted block is requested back. */
+    /** The answer of a peer when the client asks it for a block that the client has submitted. */
     enum Retrieval {
         /** The block, byte for byte. */
         THIS,

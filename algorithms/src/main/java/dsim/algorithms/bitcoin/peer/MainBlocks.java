@@ -79,7 +79,7 @@ public final class MainBlocks {
         return blocks;
     }
 
-    /** What is missing, as a clause. */
+    /** A clause that says which blocks this machine lacks. */
     public String shortage() {
         return (blocks.isEmpty() ? "they are not on this machine" : "this machine has them to " + (blocks.size() - 1))
                 + (problems.isEmpty() ? "" : " (" + String.join("; ", problems) + ")");

@@ -21,7 +21,7 @@ public record ServeOptions(
         return "nodes: {bitcoin: {run: bitcoin-peer, params: {" + chain + height + "}}}";
     }
 
-    /** What the user has to know about the choice of the chain. */
+    /** A note that tells the user which chain is served, if it is not the main chain that was expected. */
     public Optional<String> note() {
         return replacesMain()
                 ? Optional.of("serves the regtest chain in place of the first blocks of the main network: "

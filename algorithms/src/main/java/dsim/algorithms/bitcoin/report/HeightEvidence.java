@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the headers of one peer say about the height of a block. Links and proof of work alone prove little: the first 32,256 blocks
+ * The evidence for the height of a block in the headers of one peer. Links and proof of work alone prove little: the first 32,256 blocks
  * of the main network have the lowest difficulty, at which one computer can mine another chain.
  */
 final class HeightEvidence {

@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * What is known about the position of a block in its chain.
+ * The known facts about the position of a block in its chain.
  *
  * @param height of the block, if known
  * @param previous the previous header, if known

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** A request to a node is done when the owner of its key has answered. */
 public final class NodeRequests implements RequestTracker {
 
-    /** What an answer says of its request. */
+    /** The parts of a request that its answer repeats, so that the two can be matched. */
     private record Question(Address node, String request, String key) {}
 
     private static final Performed NO_ANSWER =

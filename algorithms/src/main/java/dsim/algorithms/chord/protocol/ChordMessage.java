@@ -55,7 +55,7 @@ public sealed interface ChordMessage {
         record Remove(String key) implements Action {}
     }
 
-    /** What a member or a client asks, and the answers. */
+    /** The requests of members and clients, and their answers. */
     sealed interface Body {
 
         record Perform(Action action) implements Body {}

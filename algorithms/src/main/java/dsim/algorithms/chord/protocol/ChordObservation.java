@@ -7,7 +7,7 @@ import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** What Chord nodes report. */
+/** The events that Chord nodes report. */
 public sealed interface ChordObservation extends Observation {
 
     /** The pointers of a member have changed. */

@@ -38,7 +38,7 @@ public record Comparison(
         return formula.replaceAll("(?<![A-Za-z])n(?![A-Za-z])", dead == 0 ? "m" : "(m + " + dead + ")");
     }
 
-    /** Which nodes start the election. */
+    /** The nodes that start the election. */
     public enum Start {
         ONE("oneStarts", "One node starts"),
         ALL("allStart", "All nodes start");

@@ -41,7 +41,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
     /**
      * An election and its cost.
      *
-     * @param comparisons those of its algorithm
+     * @param comparisons the comparisons of the row's algorithm
      * @param areAllStarters whether each node was the starter once
      */
     record Row(

@@ -35,7 +35,7 @@ public final class Census implements Actor<LabMessage, Census.Timer> {
         ANSWER_TIMEOUT
     }
 
-    /** What the node reports about a seed. */
+    /** The result of asking one seed. */
     public sealed interface Answer extends Observation {
 
         Address seed();

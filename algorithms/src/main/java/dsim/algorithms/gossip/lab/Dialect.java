@@ -88,7 +88,7 @@ public enum Dialect {
             ConfirmedDeath   {"type": "DEAD_CONFIRMED", "dead_ip": "<ip>", "dead_port": <port>}
             """);
 
-    /** What distinguishes programs besides their texts. */
+    /** The ways in which programs differ, apart from the wording of their messages. */
     enum Habit {
         /** A seed's list contains the peer that asks for it, as the last entry. */
         LISTS_ASKER,

@@ -36,7 +36,7 @@ public sealed interface LabMessage {
         return UNKNOWN;
     }
 
-    /** What the votes of seeds are about. */
+    /** The request on which the seeds vote. */
     default String request() {
         return "";
     }
@@ -94,7 +94,7 @@ public sealed interface LabMessage {
     /**
      * Answers a {@link LivenessRequest}.
      *
-     * @param time that of the request
+     * @param time the time in the request
      * @param asker host of the peer that asked
      */
     record LivenessReply(Form form, String time, String asker, Address peer) implements LabMessage {}

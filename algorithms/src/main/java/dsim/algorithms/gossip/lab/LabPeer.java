@@ -377,7 +377,7 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         return String.format(Locale.ROOT, "%d.%06d", now.getEpochSecond(), now.getNano() / 1000);
     }
 
-    /** The same for all peers, since it follows from the text, which they forward unchanged. */
+    /** The id of a gossip message. All peers compute the same id, since it follows from the text, which they forward unchanged. */
     private static RumourId id(Gossip gossip) {
         long hash = Hashing.sha256()
                 .hashString(gossip.text(), StandardCharsets.UTF_8)

@@ -13,7 +13,7 @@ final class Template {
 
     private static final Pattern FIELD = Pattern.compile("<([a-z-]+)>");
 
-    /** What a field can contain; other fields contain anything except a colon, a comma and a quotation mark. */
+    /** The pattern of each known field. Other fields contain anything except a colon, a comma and a quotation mark. */
     private static final ImmutableMap<String, String> CONTENT = ImmutableMap.<String, String>builder()
             .put("ip", "[\\w.-]{0,255}+")
             .put("own-ip", "[\\w.-]{0,255}+")

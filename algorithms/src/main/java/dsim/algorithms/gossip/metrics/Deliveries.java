@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /**
- * Which peer has received which message. The audience of a message is the set of peers that had joined when it was originated
+ * Records which peer has received which message. The audience of a message is the set of peers that had joined when it was originated
  * and have been up since. Other peers may receive it too; coverage does not depend on them.
  */
 final class Deliveries implements TraceSink {

@@ -30,7 +30,7 @@ public record Attachment(
         /** The n/2 peers of highest degree, ties broken at random; n counts the newcomer. */
         TOP_HALF,
         /**
-         * The same; n does not count the newcomer. A newcomer that knows any peer requests at least one link: otherwise the
+         * Like {@link #TOP_HALF}, but n does not count the newcomer. A newcomer that knows any peer requests at least one link: otherwise the
          * second peer would request ⌊1/2⌋ = 0.
          */
         TOP_HALF_EXCLUSIVE,

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Observation;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 
-/** What seeds and peers report for checks, metrics and the narration. */
+/** The events that seeds and peers report for checks, metrics and the narration. */
 public sealed interface GossipObservation extends Observation {
 
     /** A seed added a peer to its list. */

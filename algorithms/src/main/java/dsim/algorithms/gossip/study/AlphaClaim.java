@@ -33,7 +33,7 @@ enum AlphaClaim {
         this.claimed = claimed;
     }
 
-    /** What a rule gives by one of the two fits, for each part that was tested. */
+    /** The α of one rule by one of the two fits, for each part of the claim that was tested. */
     private record Result(AttachmentTheory rule, String fit, ImmutableMap<AlphaClaim, Double> alphas) {
 
         /** The sum of the differences from the claim. */

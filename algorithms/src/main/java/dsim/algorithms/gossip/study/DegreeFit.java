@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param n number of peers of each overlay
  * @param degrees of all peers of all overlays, rising
  * @param study empty if there are no two different degrees
- * @param usualFits those of the single overlays, on both scales
+ * @param usualFits the usual fits of the single overlays, on both scales
  */
 record DegreeFit(
         AttachmentTheory theory,

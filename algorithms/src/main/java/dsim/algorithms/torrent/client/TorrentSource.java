@@ -7,7 +7,7 @@ import dsim.algorithms.torrent.protocol.TrackerUrl;
 import java.util.List;
 
 /**
- * What a peer needs to know of a torrent file. Written as info-hash, size, piece size and URL, such as {@code
+ * The parts of a torrent file that a peer needs. Written as info-hash, size, piece size and URL, such as {@code
  * 0fcecd584398809e723082fc7f2bdece189570f3 20 16384 http://127.0.0.1:6969/announce}.
  *
  * @param tracker where peers are announced

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What theory predicts for the distribution of a file. The README of the folder names the sources. */
+/** The predictions of theory for the distribution of a file. The README of the folder names the sources. */
 public final class SwarmTheory {
 
     private static final double NANOS = 1e9;

@@ -39,7 +39,7 @@ public final class ThroughputTable implements ReportObserver {
     private static final double MEGA = 1e6;
     private static final String TITLE = "Throughput against loss";
 
-    /** What the formula knows of a client. */
+    /** The properties of a client's path that the formula needs. */
     private record Path(double loss, double roundTripSeconds) {
 
         static Optional<Path> of(Link toClient, Link toServer) {

@@ -1,5 +1,5 @@
 /**
- * What theory says about the distribution of a file, and what runs measure.
+ * The predictions of theory for the distribution of a file, and the metrics that runs measure.
  *
  * <p>Internal: may change in any release.
  */

@@ -61,7 +61,7 @@ public sealed interface TrackerMessage extends TorrentMessage {
     /**
      * The number of peers of a torrent.
      *
-     * @param complete those that have all pieces
+     * @param complete the number of peers that have all pieces
      * @param downloaded how many have announced that they received the last piece
      * @param incomplete the others
      */
@@ -75,6 +75,6 @@ public sealed interface TrackerMessage extends TorrentMessage {
     /** The answer of a tracker that has moved to another URL, which may be relative. */
     record Redirect(String location) implements TrackerMessage, Appended {}
 
-    /** What a tracker receives in place of a request that it cannot serve. */
+    /** The message that a tracker receives in place of a request that it cannot serve. */
     record BadRequest(String reason) implements TrackerMessage, Appended {}
 }

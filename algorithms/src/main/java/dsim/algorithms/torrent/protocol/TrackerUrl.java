@@ -21,7 +21,7 @@ public record TrackerUrl(Address address, String target) {
 
     private static final int HTTP_PORT = 80;
 
-    /** What each announcement adds to the query. */
+    /** The parameters that each announcement adds to the query. */
     private static final Pattern ANNOUNCED =
             Pattern.compile("(?:info_hash|peer_id|port|uploaded|downloaded|left|compact|numwant|event)=");
 

@@ -2,7 +2,7 @@ package dsim.algorithms.torrent.protocol;
 
 import dsim.actor.Observation;
 
-/** What peers report about themselves. */
+/** The events that peers report about their own transfers. */
 public sealed interface TransferObservation extends Observation {
 
     /**

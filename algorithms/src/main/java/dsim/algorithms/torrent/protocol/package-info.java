@@ -1,5 +1,5 @@
 /**
- * What the nodes of a torrent have in common: the messages of BEP 3 and those between a node and its storage, the content and its
+ * The types that all nodes of a torrent share: the messages of BEP 3 and between a node and its storage, the content and its
  * pieces, observations. The other packages of the folder depend on this one.
  *
  * <p>Internal: may change in any release.

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which pieces a peer has, which blocks it has requested, and which it requests next. */
+/** The state of a peer's download: the pieces that it has, the blocks that it has requested, and the blocks to request next. */
 final class Download {
 
     /** A piece of which at least one block has been requested. */

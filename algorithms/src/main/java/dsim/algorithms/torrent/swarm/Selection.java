@@ -1,6 +1,6 @@
 package dsim.algorithms.torrent.swarm;
 
-/** Which piece a peer requests next. */
+/** The strategy by which a peer chooses its next piece. */
 public enum Selection {
 
     /** The piece that the fewest connected peers have; the first piece at random. */

@@ -43,7 +43,7 @@ public final class SparkConnection {
     private final Console console;
     private final String url;
 
-    /** Those of a standalone cluster; none for other kinds of URL, which only Spark understands. */
+    /** The masters of a standalone cluster; none for other kinds of URL, which only Spark understands. */
     private final ImmutableList<Address> masters;
 
     /**

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a command was given: its arguments, and the files that it has read. No output may replace one of these files. */
+/** The inputs of a command: its arguments, and the files that it has read. No output may replace one of these files. */
 public final class Inputs {
 
     private ImmutableList<String> arguments = ImmutableList.of();

@@ -64,7 +64,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
         summary = Optional.of(read);
     }
 
-    /** What the reader of the file has said about it. */
+    /** The reader's summary of the file. */
     public Optional<String> summary() {
         return summary;
     }

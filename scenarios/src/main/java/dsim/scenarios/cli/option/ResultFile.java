@@ -72,7 +72,7 @@ public final class ResultFile {
                         || content().filter(isOwn).isEmpty());
     }
 
-    /** What the file contains now, if it can be read and is not too large for a report. */
+    /** The present content of the file, if it can be read and is not too large for a report. */
     Optional<byte[]> content() {
         try {
             return Files.isRegularFile(file) && Files.size(file) < READ_MAX

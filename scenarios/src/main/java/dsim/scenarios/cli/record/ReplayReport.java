@@ -70,7 +70,7 @@ public final class ReplayReport {
                 divergence);
     }
 
-    /** What a record contains, for one whose algorithm lacks the data for a replay. */
+    /** Reports the stored results of a record that cannot be replayed, because its algorithm lacks some data. */
     public static Document ofStored(RecordedRun run, MissingResourceException missing) {
         Results results = run.stored().results();
         Facts facts = Facts.of(

@@ -8,7 +8,7 @@ import dsim.scenarios.cli.roster.StudentList;
 import java.util.List;
 import java.util.Optional;
 
-/** Who has submitted which seed, and whose seed it is. */
+/** Tracks which student has submitted each seed, and to which student the seed was assigned. */
 final class SeedOwners {
 
     private static final int NAMED_MAX = 3;

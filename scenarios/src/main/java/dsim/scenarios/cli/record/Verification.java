@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What its replay shows about a record. */
+/** A record together with the result of its replay. */
 public record Verification(RecordedRun run, Replay replay) {
 
     /**

@@ -21,8 +21,8 @@ enum Gradebook {
     /**
      * Describes an export by patterns for the names of its columns.
      *
-     * @param header those that it always has
-     * @param numbers those that may have the student number, the best first
+     * @param header the columns that the export always has
+     * @param numbers the columns that may contain the student number, the best first
      */
     Gradebook(ImmutableList<String> header, ImmutableList<String> numbers) {
         this.header = header;

@@ -33,7 +33,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a command line runs: its sources, class files and jars. Finding them runs and compiles nothing. */
+/** The code that a command line runs: its sources, class files and jars. Finding them runs and compiles nothing. */
 final class ClassPath {
 
     static final int DEPTH_MAX = 16;
@@ -162,7 +162,7 @@ final class ClassPath {
         }
     }
 
-    /** What an earlier {@code javac} has left beside a source may be out of date. */
+    /** Whether a class file lies beside its source. An earlier {@code javac} has left it there, so it may be out of date. */
     static boolean isCompiledSource(Path file) {
         return file.toString().endsWith(".class")
                 && Files.exists(

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * What a process has said about the bytes that it sends. Only the sender can name a serialized object of Java or a call of RMI,
+ * The descriptions that a process has given of the bytes that it sends. Only the sender can name a serialized object of Java or a call of RMI,
  * since their bytes refer to earlier ones and to hashes.
  */
 final class DescribedMessages {
@@ -42,7 +42,7 @@ final class DescribedMessages {
      * A description.
      *
      * @param start the first bytes of the message
-     * @param name that of the class or the method; empty for a text or a collection
+     * @param name the name of the class or the method; empty for a string or a collection
      */
     record Description(ByteString start, String name, String text) {
 

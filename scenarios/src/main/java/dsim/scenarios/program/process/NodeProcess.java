@@ -41,7 +41,7 @@ public interface NodeProcess {
         return false;
     }
 
-    /** What has run, for a sentence such as "... was killed". */
+    /** Names the process as the subject of a sentence such as "... was killed". */
     String description();
 
     /**

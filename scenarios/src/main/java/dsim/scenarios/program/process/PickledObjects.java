@@ -20,7 +20,7 @@ final class PickledObjects {
     private static final String TEXTS = "UTX\u008c\u008d";
     private static final String COUNTED = TEXTS + "CB\u008a\u008b\u008e\u0096";
 
-    /** Those of frames, the memo and tuples, which stand for no value of their own. */
+    /** The opcodes of frames, the memo and tuples, which stand for no value of their own. */
     private static final String WITHOUT_VALUE = "(qr)t\u0080\u0085\u0086\u0087\u0094\u0095";
 
     /** Classes of the library that are made from one text or number, as a member of an enum is. */

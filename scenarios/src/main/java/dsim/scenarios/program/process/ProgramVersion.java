@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the runs of a scenario depend on besides its text and seed.
+ * The versions of the languages and files on which the runs of a scenario depend, besides its text and seed.
  *
  * @param languages the version of each language that the programs and checkers use
  * @param files the SHA-256 of each file, by group and path, such as {@code p: bully.py}
@@ -146,7 +146,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return files.keySet().stream().anyMatch(now.files::containsKey);
     }
 
-    /** What is different now, one clause each. */
+    /** The differences between this version and the present one, one clause each. */
     public ImmutableList<String> changesIn(ProgramVersion now) {
         ImmutableSet.Builder<String> changes = ImmutableSet.builder();
         MapDifference<String, String> difference = Maps.difference(files, now.files);

@@ -34,7 +34,7 @@ final class StreamWrites {
     /** The writes of this step that are to be merged, by socket. */
     private final Map<Integer, ByteArrayOutputStream> held = new LinkedHashMap<>();
 
-    /** The same writes one by one, unless they are the parts of an HTTP message. */
+    /** The merged writes one by one, unless they are the parts of an HTTP message. */
     private final ListMultimap<Integer, Payload> merged = ArrayListMultimap.create();
 
     /** The last write to each socket in this step, if it may be the length of the next write. */

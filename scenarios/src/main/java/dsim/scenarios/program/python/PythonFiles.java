@@ -44,7 +44,7 @@ final class PythonFiles {
     private static final Pattern GOES_UP = Pattern.compile("['\"/]\\.\\.|dirname|pardir|parent|path\\.split");
     private static final Pattern LISTS = Pattern.compile("(?:glob|listdir|scandir|iterdir|os\\.walk)\\(");
 
-    /** What marks a virtual environment, an environment of conda, and the library of a Python. */
+    /** The files that mark a virtual environment, an environment of conda, or the library of a Python. */
     private static final ImmutableList<String> INSTALLATION =
             ImmutableList.of("pyvenv.cfg", "conda-meta", "lib-dynload", "encodings/aliases.py");
 

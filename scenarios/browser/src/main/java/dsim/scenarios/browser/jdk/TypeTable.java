@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What reflection finds about the records and sealed interfaces of algorithms. */
+/** The results of reflection on the records and sealed interfaces of algorithms. */
 public final class TypeTable {
 
     /** Between the components of a record. */

@@ -105,7 +105,7 @@ final class HookInserter {
         }
     }
 
-    /** What a lambda captures must have exactly the types that its method takes. */
+    /** Redirects a lambda to a hook. The captured values must have exactly the types that the hook takes. */
     static void redirect(InvokeDynamicInsnNode lambda, MethodInsnNode hook) {
         lambda.bsmArgs[1] = new Handle(Opcodes.H_INVOKESTATIC, hook.owner, hook.name, hook.desc, false);
         Type[] captured = Arrays.copyOf(Type.getArgumentTypes(hook.desc), Type.getArgumentCount(lambda.desc));

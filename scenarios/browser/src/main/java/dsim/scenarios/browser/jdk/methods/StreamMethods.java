@@ -12,13 +12,13 @@ public final class StreamMethods {
 
     private StreamMethods() {}
 
-    /** That of the compiler's library forgets elements between the parts of a concatenation. */
+    /** Replaces TeaVM's {@code distinct}, which forgets elements between the parts of a concatenation. */
     public static <T> Stream<T> distinct(Stream<T> elements) {
         Set<T> known = new HashSet<>();
         return elements.filter(known::add);
     }
 
-    /** That of the compiler's library trusts an estimate of the size, which can be too small. */
+    /** Replaces TeaVM's {@code toList}, which trusts an estimate of the size that can be too small. */
     public static <T> List<T> toList(Stream<T> elements) {
         List<T> all = new ArrayList<>();
         elements.forEachOrdered(all::add);
