@@ -21,10 +21,10 @@ _REDIRECTED_EVENTS = frozenset((
 ))  # fmt: skip
 """Only the shim may make these calls. A program could reach them by the module `posix`."""
 
-_NATIVE_PACKAGES = frozenset((
+native_packages = {
     "zmq", "grpc", "gevent", "eventlet", "uvloop", "pycurl", "pycares", "pynng", "mpi4py", "psycopg", "psycopg2",
     "MySQLdb", "confluent_kafka",
-))  # fmt: skip
+}  # fmt: skip
 """They have sockets or threads of their own."""
 
 _REFUSED_FUNCTIONS = {
@@ -49,7 +49,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         reports.unsupported(event.replace("os.", "posix."))
     elif event == "ctypes.dlsym" and arguments[1] == "PyThreadState_SetAsyncExc":  # it needs the real id of a thread
         reports.unsupported(arguments[1])
-    elif event == "import" and (package := arguments[0].partition(".")[0]) in _NATIVE_PACKAGES:
+    elif event == "import" and (package := arguments[0].partition(".")[0]) in native_packages:
         if PathFinder.find_spec(package):  # else the import fails, which libraries that merely try it expect
             reports.unsupported("import " + arguments[0])
     elif event == "open" and arguments[2] & files.WRITE_FLAGS and not isinstance(arguments[0], int):

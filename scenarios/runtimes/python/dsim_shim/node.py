@@ -25,6 +25,7 @@ from . import (
     endpoints,
     entropy,
     files,
+    grpc_import,
     guard,
     identity,
     loader,
@@ -113,6 +114,8 @@ def _prepare(setup: dict[str, Any]) -> None:
         stuck.start()
         endpoints.is_edition_4 = True
         debugging.start()
+    if setup["edition"] >= 5:
+        grpc_import.start()
 
 
 def _run_main(setup: dict[str, Any]) -> int:

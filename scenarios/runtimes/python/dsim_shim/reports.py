@@ -63,13 +63,13 @@ def place(frame: FrameType | None) -> str:
     return _position(frame.f_code.co_filename, frame.f_lineno) if frame else ""
 
 
-def _here() -> str:
+def here() -> str:
     return place(sys._getframe()) or LIBRARY
 
 
 def warn(text: str) -> None:
     """Warns once for each line of the program."""
-    where = _here()
+    where = here()
     if where not in _warnings:
         _warnings.add(where)
         channel.send("warning", portable(f"{where}: {text}"))
@@ -85,9 +85,9 @@ def input_file(path: str) -> None:
         channel.send("read", channel.encode(path))
 
 
-def unsupported(call: str) -> NoReturn:
+def unsupported(call: str, where: str = "") -> NoReturn:
     """Ends the run. An exception could be caught, and the result would be wrong."""
-    channel.send_last("unsupported", portable(call), portable(_here()))
+    channel.send_last("unsupported", portable(call), portable(where or here()))
 
 
 def refusal(call: str) -> Callable[..., NoReturn]:
@@ -110,7 +110,7 @@ def exception(error: BaseException) -> None:
     channel.send(
         "exception",
         portable(type(error).__name__ + (message and ": " + message)),
-        portable(_position(*own[-1]) if own else _here()),
+        portable(_position(*own[-1]) if own else here()),
         *(portable(f"{_position(*frame)}  {linecache.getline(*frame).strip()}") for frame in own),
     )
 
