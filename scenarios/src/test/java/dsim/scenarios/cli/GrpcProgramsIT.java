@@ -88,6 +88,14 @@ class GrpcProgramsIT {
     }
 
     @Test
+    void theNoticeNamesTheNodesInTheOrderOfTheScenario() throws IOException {
+        client("");
+
+        lab.run("nodes: {late: {python: client.py, start: {at: 1s}}, early: {python: client.py}}")
+                .assertSays(0, "late, early: gRPC");
+    }
+
+    @Test
     void aForkedProcessCanServe() throws IOException {
         client("import server; os.fork() or server.serve(); print('half:', ask(b'8', 9, wait_for_ready=True))");
 
