@@ -1,5 +1,6 @@
 /**
- * The graphs of reports as those of JGraphT.
+ * Converts the graphs of reports to graphs of JGraphT ({@code DiagramGraphs}), and computes the positions of their vertices for a
+ * picture ({@code GraphLayout}).
  *
  * <p>Internal: may change in any release.
  */

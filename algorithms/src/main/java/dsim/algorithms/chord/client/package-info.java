@@ -1,6 +1,8 @@
 /**
  * Clients that store a table or ask for a value, and the reports of live runs.
  *
+ * <p>{@code ChordClient} is the actor. It is no member of the ring, and sends its requests to a member.
+ *
  * <p>Internal: may change in any release.
  */
 @NullMarked

@@ -1,6 +1,10 @@
 /**
  * Output, progress, exit codes and interruption of commands.
  *
+ * <p>A command gets its streams, directory and clock from a {@code Console}, so tests can run it inside their own process.
+ * Results go to standard output, and errors and progress to standard error. A {@code UsageException} ends a command with its
+ * message.
+ *
  * <p>Internal: may change in any release.
  */
 @NullMarked

@@ -1,5 +1,6 @@
 /**
- * Converts what earlier releases stored to the current formats, in memory. Only the parent package uses it.
+ * Converts the files of earlier releases to the current formats. The conversion happens in memory, so a user's file is never
+ * changed. Every format that was ever released must stay readable, so no migration may be removed.
  *
  * <p>Internal: may change in any release.
  */
