@@ -6,8 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The services of a host to an actor: clock, random numbers, messages, timers and persistent state. Each start of a node has a new context. It is not thread safe: only the handlers of its actor
- * use it.
+ * The services of a host to an actor: clock, random numbers, messages, timers and persistent state. Each start of a node has a
+ * new context. It is not thread safe: only the handlers of its actor use it.
+ *
+ * <p>No method waits, and none calls a handler: the effect of {@link #send} or {@link #setTimer} is always a later event. The
+ * simulator and the live host both implement this interface, and an actor cannot tell them apart.
  *
  * @param <M> the message type
  * @param <T> the timer type

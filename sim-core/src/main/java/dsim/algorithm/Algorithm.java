@@ -47,6 +47,13 @@ import java.util.function.Supplier;
  *         .build()
  * }</pre>
  *
+ * <p>dsim knows nothing else about an algorithm. The keys of {@code params}, the names of checks, metrics, roles and actions, the
+ * help, and the commands {@code live} and {@code serve} all follow from this description. An {@link AlgorithmProvider} makes it
+ * known.
+ *
+ * <p>Many runs share one description, also on different threads. So it contains no state of a run, but functions that create new
+ * actors, conditions and metrics for each run.
+ *
  * @param <C> the configuration: a record whose components are annotated with {@link Param}
  * @param <M> the messages of the algorithm
  * @param <T> its timers
