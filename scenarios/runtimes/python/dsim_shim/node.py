@@ -111,7 +111,7 @@ def _prepare(setup: dict[str, Any]) -> None:
         descriptors.start_limit()
         slack.is_on = True
     if setup["edition"] >= 4:
-        stuck.start()
+        stuck.start(setup["edition"])
         endpoints.is_edition_4 = True
         debugging.start()
     if setup["edition"] >= 5:
@@ -149,5 +149,5 @@ def run(descriptor: int) -> NoReturn:
     files.flush_all()
     with contextlib.suppress(AttributeError, ValueError):
         sys.stdout.flush()
-    stuck.on_end()
+    stuck.on_end(is_exit=True)
     processes.end(status & 0xFF)

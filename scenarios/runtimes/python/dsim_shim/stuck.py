@@ -1,7 +1,7 @@
 """Reports deadlocks, the threads that still wait for a lock at the end, and the pools whose tasks get no worker.
 
-Any thread may release a `Lock`. So a cycle is certain only if `with` or an `RLock` holds each of its locks.
-Any other one counts if it lasts until the end, and if none of its locks has served as a signal between threads.
+Any thread may release a `Lock`, even inside `with`. So a cycle is certain only if each of its locks is an `RLock`.
+Any other cycle counts if it lasts until the end of the run. Edition 4 also took a lock inside `with` as certain.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ _WORKERS = {("concurrent.futures.thread", "_worker"): "work_queue", ("multiproce
 """The functions that workers of pools run, with the variable that has their queue."""
 
 _is_on = False
+_is_edition_4 = False
 _reported: set[Task] = set()
 
 
@@ -39,15 +40,24 @@ def _awaited(task: Task, *, is_final: bool) -> Task | None:
     if task is scheduler.main and not is_final and signal.getitimer(signal.ITIMER_REAL)[0]:
         return None  # the handler of the alarm may raise an exception
     holder: Task = wanted._holder
-    if wanted._is_scoped:
+    if wanted._is_scoped and (is_final or wanted._is_reentrant or _is_edition_4):
         return holder
-    if not is_final or wanted._is_signal:
+    if not is_final:
         return None
+    if wanted._is_signal:
+        # Another thread has released this lock before. It gets twice as long as it has ever needed to do so again.
+        is_overdue = scheduler.step_time - wanted._wanted_since > 2 * wanted._longest_wait
+        return holder if is_overdue and holder is not task and not _is_edition_4 else None
     # A thread that takes a new lock twice may be waiting for its first signal.
     return None if holder is task and not wanted._is_mutex and any(map(threads.may_run, scheduler.tasks)) else holder
 
 
-def _report_deadlocks(*, is_final: bool) -> None:
+def _is_idle(cycle: list[Task]) -> bool:
+    """Whether the daemons of an exiting process may just be waiting for a signal that was never needed."""
+    return len(cycle) == 1 or not all(getattr(task.wanted, "_is_scoped", False) for task in cycle)
+
+
+def _report_deadlocks(*, is_final: bool, is_exit: bool = False) -> None:
     visited: set[Task] = set()
     for first in scheduler.tasks:
         path: list[Task] = []
@@ -57,7 +67,9 @@ def _report_deadlocks(*, is_final: bool) -> None:
             path.append(task)
             task = _awaited(task, is_final=is_final)
         if task and task in path:
-            _report(path[path.index(task) :])
+            cycle = path[path.index(task) :]
+            if _is_edition_4 or not (is_exit and _is_idle(cycle)):
+                _report(cycle)
 
 
 def _report(cycle: list[Task]) -> None:
@@ -90,11 +102,11 @@ def on_idle() -> None:
         _report_deadlocks(is_final=False)
 
 
-def on_end() -> None:
+def on_end(*, is_exit: bool = False) -> None:
     """Called at the end of the run or of the process."""
     if not _is_on:
         return
-    _report_deadlocks(is_final=True)
+    _report_deadlocks(is_final=True, is_exit=is_exit)
     for task in scheduler.tasks:
         awaits_lock = isinstance(task.wanted, threads.Lock) and not task.wanted._is_signal
         if awaits_lock and task not in _reported and not task.is_ready():
@@ -113,7 +125,7 @@ def _time_queues(queue: Any) -> None:
     replace(queue._PySimpleQueue, get=timed_get)
 
 
-def start() -> None:
-    global _is_on
-    _is_on = True
+def start(edition: int) -> None:
+    global _is_on, _is_edition_4
+    _is_on, _is_edition_4 = True, edition == 4
     after_import("queue", _time_queues)

@@ -19,12 +19,14 @@ public final class StuckThreads {
     /** A pool is stuck if no worker has begun a task for so long. */
     private static final long STARVED_NANOS = 1_000_000_000;
 
+    private static final Recoveries RECOVERIES = new Recoveries();
+
     private static boolean isOn;
 
     /** The tasks of the cycles that an interrupt could still break. */
     private static List<Task> suspects = new ArrayList<>();
 
-    /** Whether the program has ever broken such a cycle. */
+    /** Whether the program has ever broken such a cycle. In edition 4, this excuses all later ones. */
     private static boolean recovers;
 
     private StuckThreads() {}
@@ -52,7 +54,7 @@ public final class StuckThreads {
     /** Called at the end of the run or of the process. */
     public static void onEnd() {
         if (isOn) {
-            reportDeadlocks(!recovers);
+            reportDeadlocks(true);
             List<Object> pools = new ArrayList<>();
             for (Task task : Scheduler.TASKS) {
                 if (Waits.isBlocked(task) && !task.isDeadlocked) {
@@ -69,7 +71,7 @@ public final class StuckThreads {
     private static void reportDeadlocks(boolean isFinal) {
         List<Task> undecided = new ArrayList<>();
         for (List<Task> cycle : Cycles.find(task -> task.isDeadlocked ? new ArrayList<>() : Waits.awaitedBy(task))) {
-            if (isFinal || cycle.stream().noneMatch(Waits::isInterruptible)) {
+            if ((isFinal && !mayRecover(cycle)) || cycle.stream().noneMatch(Waits::isInterruptible)) {
                 report(cycle);
             } else {
                 undecided.addAll(cycle);
@@ -77,6 +79,13 @@ public final class StuckThreads {
         }
         recovers |= !undecided.containsAll(suspects);
         suspects = undecided;
+        if (Edition.isAtLeast(5)) {
+            RECOVERIES.update(suspects);
+        }
+    }
+
+    private static boolean mayRecover(List<Task> cycle) {
+        return Edition.isAtLeast(5) ? RECOVERIES.isExpectedFor(cycle) : recovers;
     }
 
     private static void report(List<Task> cycle) {
@@ -95,7 +104,7 @@ public final class StuckThreads {
         return "'" + requireNonNull(task.thread).getName() + "'";
     }
 
-    private static String place(Task task) {
+    static String place(Task task) {
         return Reports.placeOrLibrary(Reports.stack(requireNonNull(task.thread)));
     }
 

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deadlocks and starved pools. Each case is a node of one run, named by its case. */
 @Tag("proof")
@@ -99,6 +101,11 @@ class StuckThreadsIT {
             def pools():
                 pool = concurrent.futures.ThreadPoolExecutor(1)
                 pool.submit(lambda: pool.submit(print).result()).result()
+            def reentrant(): s = threading.RLock(); go('x', lambda: scoped(s, r)); scoped(r, s)
+            def answered():
+                with a: threading.Timer(.2, a.release).start(); a.acquire()
+            def daemon(): threading.Thread(target=plain, args=(a, a), daemon=True).start(); time.sleep(1)
+            def relapse(): answered(); acquired()
             globals()[sys.argv[1]]()
             """;
 
@@ -135,7 +142,7 @@ class StuckThreadsIT {
         run("python: p.py", "", "mixed", "acquired", "twice", "joined")
                 .assertSays(
                         1,
-                        "0.100 s mixed raised a deadlock: 'MainThread' waits for 'x' at p.py:9, 'x' waits for 'MainThread' at p.py:8",
+                        "20.000 s mixed raised a deadlock: 'MainThread' waits for 'x' at p.py:9, 'x' waits for 'MainThread' at p.py:8",
                         "20.000 s acquired raised a deadlock: 'x' waits for 'y' at p.py:9, 'y' waits for 'x' at p.py:9",
                         "twice raised a deadlock: 'MainThread' waits for itself at p.py:9",
                         "joined raised a deadlock: 'MainThread' waits for 'x' at p.py:13");
@@ -170,6 +177,36 @@ class StuckThreadsIT {
                 .assertSays(
                         1,
                         "At the end, 'MainThread' of timed waits for a lock at p.py:9; 'main' of j waits for a lock at Main.java:41.");
+    }
+
+    @Test
+    void tellsPythonLocksThatAreSignalsFromDeadlocks() throws IOException {
+        PythonLab.assumePython();
+        run("python: p.py", "", "answered", "daemon").assertSays(0);
+        run("python: p.py", "  old: {edition: 4, python: p.py mixed}", "relapse", "reentrant")
+                .assertSays(1, "20.000 s relapse raised a deadlock", "0.100 s reentrant raised", "0.100 s old raised");
+    }
+
+    /** The program breaks a cycle every 3 s, so the run ends inside one. */
+    @ParameterizedTest
+    @CsvSource({"99, 0", "1, 1"})
+    void excusesAJavaCycleOnlyWhileTheProgramKeepsRecovering(int recoveries, int exitCode) throws IOException {
+        new JavaLab(directory).write("Again.java", """
+                public class Again {
+                    public static void main(String[] args) throws Exception {
+                        Thread main = Thread.currentThread();
+                        for (int round = 0; ; round++) {
+                            if (round < Integer.parseInt(args[0])) new java.util.Timer().schedule(
+                                new java.util.TimerTask() { public void run() { main.interrupt(); } }, 3000);
+                            Thread worker = new Thread(() -> { synchronized (args) {} });
+                            synchronized (args) { worker.start(); try { worker.join(); } catch (InterruptedException e) {} }
+                            Thread.sleep(10);
+                        }
+                    }
+                }
+                """);
+
+        new PythonLab(directory).run("nodes: {a: {java: Again.java " + recoveries + "}}").assertSays(exitCode);
     }
 
     @Test
