@@ -10,6 +10,7 @@ import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunExecutor;
 import dsim.sim.socket.ProgramException;
+import dsim.trace.TraceEvent;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ public final class ClusterExecutor implements RunExecutor {
     private final Path directory;
     private final BooleanSupplier isOver;
     private final AtomicLong finished = new AtomicLong();
+    private final Confirmation confirmation = new Confirmation(this::stopIfOver);
 
     /** The archives that were sent, by the definitions of their scenarios. */
     private final Map<String, ProgramArchive> archives = new HashMap<>();
@@ -82,12 +84,24 @@ public final class ClusterExecutor implements RunExecutor {
             RunBatch<R> batch = RunBatch.of(scenario, definition, programs, seeds, trial);
             ImmutableList<R> extracts = batch.extracts(cluster.execute(batch));
             finished.addAndGet(extracts.size());
+            for (int i = 0; i < extracts.size(); i++) {
+                if (extracts.get(i) instanceof JudgedRun run
+                        && !confirmation.accepts(scenario.withSeed(seeds.get(i)), trial, run)) {
+                    return extracts.subList(0, i);
+                }
+            }
             return extracts;
         } catch (ClusterException e) {
             if (isOver.getAsBoolean()) {
                 return ImmutableList.of();
             }
             throw e;
+        }
+    }
+
+    private void stopIfOver(TraceEvent event) {
+        if (isOver.getAsBoolean()) {
+            throw new RunStoppedException("interrupted");
         }
     }
 
@@ -114,11 +128,7 @@ public final class ClusterExecutor implements RunExecutor {
 
     /** On a worker, a program would just miss a file that was not sent, and give another result. So one run is made here. */
     private void requireHashedFiles(Scenario scenario) {
-        RunResult result = ScenarioRun.evaluate(scenario, event -> {
-            if (isOver.getAsBoolean()) {
-                throw new RunStoppedException("interrupted");
-            }
-        });
+        RunResult result = ScenarioRun.evaluate(scenario, this::stopIfOver);
         if (result.metrics().containsKey(RunState.UNHASHED)) {
             throw new ProgramException("--on sends only the files that a record hashes, and the programs read others,"
                     + " which 'run' names in a warning. Name them in the command line of their group");

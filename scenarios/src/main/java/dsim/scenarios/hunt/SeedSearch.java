@@ -17,7 +17,6 @@ import dsim.scenarios.study.RunOutcome;
 import dsim.scenarios.study.RunWarnings;
 import dsim.scenarios.study.WorkerPool;
 import dsim.trace.TraceSink;
-import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,14 +39,14 @@ public final class SeedSearch {
      * @param aim the {@linkplain Aim#times times} of its random faults
      */
     private record Run(
-            RunOutcome outcome,
+            RunOutcome countsAs,
             ImmutableList<Failure> failed,
             ImmutableLongArray requests,
             Evidence evidence,
             ImmutableList<String> warnings,
             String digest,
             ImmutableLongArray aim)
-            implements Serializable {}
+            implements RunExecutor.JudgedRun {}
 
     /** What is done for each seed, perhaps on another machine. */
     private record SeedTrial(boolean isAimed) implements RunExecutor.Trial<Run> {
@@ -148,7 +147,7 @@ public final class SeedSearch {
         return new Hunt.Result(
                 hunt,
                 counted.size(),
-                Outcomes.of(counted.values().stream().map(run -> run.evidence().unlessHung(run.outcome(), ending))),
+                Outcomes.of(counted.values().stream().map(run -> run.evidence().unlessHung(run.countsAs(), ending))),
                 ImmutableSortedMap.copyOf(failures.headMap(end)),
                 Maps.toMap(
                         List.of(ClientRequest.Outcome.values()),

@@ -25,6 +25,13 @@ public interface RunExecutor extends AutoCloseable {
         Optional<R> run(Scenario scenario, TraceSink events);
     }
 
+    /** The result of a trial that has a verdict. A cluster's verdict is confirmed on this machine before it counts. */
+    interface JudgedRun extends Serializable {
+        RunOutcome countsAs();
+
+        String digest();
+    }
+
     /** A trial that needs only the result of one run. */
     interface Extract<R extends Serializable> extends Function<RunResult, R>, Trial<R> {
 

@@ -45,7 +45,7 @@ public record RunSummary(
         ImmutableSortedMap<String, Double> metrics,
         ImmutableList<String> warnings,
         boolean haveRandomFaultsMissed)
-        implements Serializable {
+        implements RunExecutor.JudgedRun {
 
     /**
      * An expectation that has not passed.
@@ -72,6 +72,7 @@ public record RunSummary(
                 result.ledger().isIdleFrom(plannedFaults));
     }
 
+    @Override
     public RunOutcome countsAs() {
         return RunOutcome.of(outcome, haveRandomFaultsMissed);
     }
