@@ -196,7 +196,7 @@ class SimTestTest {
         String failure = failure("judgesNothingUnderRandomFaults");
 
         assertEquals(2, SEEN.size(), failure);
-        assertTrue(failure.endsWith("seed 1: " + SEEN.get(0)), failure);
+        assertTrue(failure.contains("seed 1: " + SEEN.get(0)), failure);
     }
 
     @Test

@@ -11,7 +11,7 @@ final class Agreement extends SafetyCondition {
     private final Map<String, Decision> firstByKey = new HashMap<>();
 
     Agreement() {
-        super("decision", "no two nodes decided for the same key");
+        super("decision");
     }
 
     @Override
@@ -25,5 +25,15 @@ final class Agreement extends SafetyCondition {
                 compared();
             }
         }
+    }
+
+    @Override
+    String lack() {
+        return "no two nodes decided for the same key";
+    }
+
+    @Override
+    public String advice() {
+        return "Run until two nodes have decided, and make sure that both report it";
     }
 }

@@ -37,6 +37,24 @@ public interface Condition extends TraceSink {
     }
 
     /**
+     * Tells the user what to do if the condition is vacuous, in one sentence without a full stop, such as {@code "Add a workload"}. If
+     * it is empty, reports give general advice.
+     */
+    default String advice() {
+        return "";
+    }
+
+    /** Returns this condition with the given {@link #advice()}. */
+    default Condition advising(String sentence) {
+        return new ForwardingCondition(this, next -> next.advising(sentence)) {
+            @Override
+            public String advice() {
+                return sentence;
+            }
+        };
+    }
+
+    /**
      * Returns this condition with a count of what it has {@linkplain #judged examined}.
      *
      * @param noun the name of one case, such as {@code term}

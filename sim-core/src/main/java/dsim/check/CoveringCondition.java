@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ final class CoveringCondition extends ForwardingCondition {
     private final Predicate<Object> entry;
     private final ImmutableSet<TraceEvent.Kind> forwarded;
     private final Set<Address> leftOut = new LinkedHashSet<>();
+    private final Set<Address> seen = new HashSet<>();
 
     CoveringCondition(Condition condition, ImmutableSet<Address> nodes, Predicate<Object> entry) {
         super(condition, next -> next.covering(nodes, entry));
@@ -32,8 +34,10 @@ final class CoveringCondition extends ForwardingCondition {
         }
         if (event.kind() == TraceEvent.Kind.START && nodes.contains(event.node())) {
             leftOut.add(event.node());
-        } else if (event.kind() == TraceEvent.Kind.CRASH
-                || event.kind() == TraceEvent.Kind.OBSERVATION && entry.test(event.subject())) {
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            leftOut.remove(event.node());
+        } else if (event.kind() == TraceEvent.Kind.OBSERVATION && entry.test(event.subject()) && nodes.contains(event.node())) {
+            seen.add(event.node());
             leftOut.remove(event.node());
         }
     }
@@ -45,7 +49,7 @@ final class CoveringCondition extends ForwardingCondition {
 
     @Override
     public Optional<Judged> judged() {
-        Judged others = super.judged().orElseGet(() -> new Judged(nodes.size() - leftOut.size(), "node"));
+        Judged others = super.judged().orElseGet(() -> new Judged(seen.size(), "node"));
         return Optional.of(new Judged(others.count(), others.noun(), ImmutableList.copyOf(leftOut)));
     }
 }

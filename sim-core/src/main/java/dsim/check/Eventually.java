@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import com.google.common.math.LongMath;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.math.RoundingMode;
@@ -17,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a condition holds at some time after each trigger, before a deadline. The first missed deadline is the
- * result. If the run ends before a deadline, that trigger is not evaluated; without a deadline, the condition must hold
+ * result. Without a deadline, the condition must hold
  * before the run ends. What holds only between events of the same time, such as the crashes of one fault, does not count.
  *
  * <p>A {@linkplain Condition#isVacuous vacuous} condition neither meets a deadline nor misses it. The verdict is vacuous if no
- * deadline was met, or if a node was left out at one.
+ * deadline was met, if a node was left out at one, or if the run ends while one is still open.
  */
 public final class Eventually implements Expectation {
 
@@ -51,8 +52,8 @@ public final class Eventually implements Expectation {
 
     private @Nullable Verdict open;
 
-    /** When the condition was last true because nothing was left to judge, as with the only survivor of a crash. */
-    private long trivialAtNanos = -1;
+    /** A state in which the condition was true because nothing was left to judge, as when only the leader survives a crash. */
+    private @Nullable Verdict trivial;
 
     private String explanation = "";
     private Optional<TraceEvent> cause = Optional.empty();
@@ -124,7 +125,9 @@ public final class Eventually implements Expectation {
             return;
         }
         if (condition.isVacuous()) {
-            trivialAtNanos = leavesOutNodes() || after.isStartOfRun() ? trivialAtNanos : nowNanos;
+            if (!leavesOutNodes() && !after.isStartOfRun() && (trivial == null || trivial.atNanos() < pending.getLast())) {
+                trivial = undecided(nowNanos);
+            }
             return;
         }
         if (nowNanos - pending.getFirst() > longestNanos) {
@@ -135,6 +138,10 @@ public final class Eventually implements Expectation {
         met += pending.size();
         pending.clear();
         explanation = "";
+    }
+
+    private Verdict undecided(long atNanos) {
+        return Verdict.of(name, condition, true, 0, atNanos, condition.explanation(), Optional.empty());
     }
 
     private boolean leavesOutNodes() {
@@ -190,9 +197,11 @@ public final class Eventually implements Expectation {
     /** Decides the oldest trigger at its deadline. */
     private void expire(long atNanos) {
         long since = pending.removeFirst();
-        if (condition.isVacuous() || trivialAtNanos >= since) {
-            open = Verdict.of(name, condition, true, 0, atNanos, condition.explanation(), Optional.empty());
-            incomplete = condition.isVacuous() && leavesOutNodes() ? open : incomplete;
+        if (condition.isVacuous()) {
+            open = undecided(atNanos);
+            incomplete = leavesOutNodes() ? open : incomplete;
+        } else if (trivial != null && trivial.atNanos() >= since) {
+            open = trivial;
         } else {
             String period = String.format(
                     Locale.ROOT, "not true from %.3f s (%s) to %.3f s: ", since / 1e9, after.word(), atNanos / 1e9);
@@ -212,13 +221,31 @@ public final class Eventually implements Expectation {
             return missed;
         } else if (incomplete != null) {
             return incomplete;
+        } else if (!pending.isEmpty()) {
+            String deadline = met == 0 ? "the deadline" : "the last deadline";
+            return untested(endNanos, "the run ended before " + deadline + ", and " + condition.explanation())
+                    .advising(runUntilDeadlineOf(pending.getLast()));
         } else if (worst != null) {
             return passed(worst, endNanos);
         } else if (open != null) {
             return open;
         }
-        String lack = triggers == 0 ? "there was no " + after.word() : "the run ended before the deadline";
-        return new Verdict(name, true, 0, endNanos, condition.node(), lack, Optional.empty());
+        return after.isCalm()
+                ? untested(endNanos, "the run ended before the faults were over").advising(runUntilDeadlineOf(fromNanos))
+                : untested(endNanos, "there was no " + after.word())
+                        .advising("Add a fault that causes one, or change 'after'");
+    }
+
+    private Verdict untested(long endNanos, String reason) {
+        return new Verdict(name, true, 0, endNanos, condition.node(), reason, Optional.empty());
+    }
+
+    private String runUntilDeadlineOf(long triggerNanos) {
+        boolean hasDeadline = withinNanos != Long.MAX_VALUE;
+        long nanos = LongMath.saturatedAdd(triggerNanos, hasDeadline ? withinNanos : 0);
+        long millis = LongMath.divide(nanos, NANOS_PER_MILLI, RoundingMode.CEILING);
+        return (hasDeadline ? "Run until at least " : "Run for longer than ")
+                + Numbers.fixed(millis / 1e3, millis % 1000 == 0 ? 0 : 3) + " s";
     }
 
     private Verdict passed(Verdict worst, long endNanos) {
@@ -230,13 +257,12 @@ public final class Eventually implements Expectation {
                 endNanos,
                 condition.node(),
                 "worst case " + millis + " ms after the " + after.word() + worst.explanation()
-                        + (open == null ? "" : "; there was too little to judge at another deadline")
-                        + (pending.isEmpty() ? "" : "; the run ended before the last deadline"),
+                        + (open == null ? "" : "; there was too little to judge at another deadline"),
                 Optional.empty(),
                 ImmutableList.of(),
                 false,
                 worst.judged(),
-                Optional.of(Duration.ofNanos(longestNanos)).filter(any -> pending.isEmpty()),
+                Optional.of(Duration.ofNanos(longestNanos)),
                 ImmutableList.of());
     }
 }

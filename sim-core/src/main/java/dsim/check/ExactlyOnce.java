@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** See {@link Property#exactlyOnce}. A paused member need not have delivered everything yet. */
+/** See {@link Property#exactlyOnce}. A paused member need not have delivered everything yet, but then it is no evidence. */
 final class ExactlyOnce implements Condition {
 
     private record Objection(Address node, Address witness, String text) {}
@@ -31,9 +31,12 @@ final class ExactlyOnce implements Condition {
     private final Set<Address> paused = new HashSet<>();
     private final Map<Evidence.Party, Member> members = new LinkedHashMap<>();
     private final Map<String, Evidence> first = new LinkedHashMap<>();
+    private final Set<Evidence.Party> haveDelivered = new HashSet<>();
+    private final boolean hasSeveralMembers;
 
     ExactlyOnce(ImmutableSet<Address> members) {
         this.notStarted = new HashSet<>(members);
+        this.hasSeveralMembers = members.size() > 1;
     }
 
     @Override
@@ -67,6 +70,7 @@ final class ExactlyOnce implements Condition {
 
     /** Threads are known from their first delivery on, and take the place of their node. */
     private void onDelivery(Evidence now, String message) {
+        haveDelivered.add(now.process());
         if (up.contains(now.node()) && !members.containsKey(now.process())) {
             members.remove(new Evidence.Party(now.node(), ""));
             join(now.process());
@@ -111,7 +115,18 @@ final class ExactlyOnce implements Condition {
 
     @Override
     public Optional<Judged> judged() {
-        return Optional.of(new Judged(members.isEmpty() ? 0 : first.size(), "message"));
+        return Optional.of(new Judged(hasEvidence() ? first.size() : 0, "message"));
+    }
+
+    /** One member of several shows nothing, unless it can be compared with a member that delivered before its crash. */
+    private boolean hasEvidence() {
+        long complete = complete();
+        return complete > 1 || (complete == 1 && members.size() == 1 && (!hasSeveralMembers || haveDelivered.size() > 1));
+    }
+
+    /** The number of members that have delivered every message. */
+    private long complete() {
+        return members.values().stream().filter(member -> member.missing.isEmpty()).count();
     }
 
     @Override
@@ -120,8 +135,14 @@ final class ExactlyOnce implements Condition {
                 .map(Objection::text)
                 .orElseGet(() -> first.isEmpty()
                         ? "no delivered message was seen"
-                        : Numbers.counted(members.size(), members.size() > up.size() ? "thread" : "node")
-                                + " stayed up and delivered " + Numbers.counted(first.size(), "message") + " once");
+                        : deliveries());
+    }
+
+    private String deliveries() {
+        String noun = members.size() > up.size() ? "thread" : "node";
+        long behind = members.size() - complete();
+        return Numbers.counted(complete(), noun) + " stayed up and delivered " + Numbers.counted(first.size(), "message")
+                + " once" + (behind == 0 ? "" : ", and " + Numbers.counted(behind, "paused " + noun) + " did not");
     }
 
     @Override
@@ -132,5 +153,12 @@ final class ExactlyOnce implements Condition {
     @Override
     public ImmutableList<Address> involved() {
         return objection().map(each -> ImmutableList.of(each.witness)).orElse(ImmutableList.of());
+    }
+
+    @Override
+    public String advice() {
+        return first.isEmpty()
+                ? "Send a message, and make sure that the nodes report its delivery"
+                : "Keep two nodes up, and end their pauses before the run ends";
     }
 }

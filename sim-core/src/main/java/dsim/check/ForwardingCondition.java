@@ -72,4 +72,9 @@ abstract class ForwardingCondition implements Condition {
     public Condition after(Trigger trigger) {
         return wrap.apply(condition.after(trigger));
     }
+
+    @Override
+    public String advice() {
+        return condition.advice();
+    }
 }

@@ -2,6 +2,7 @@ package dsim.check;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -34,5 +35,12 @@ public record Judged(long count, String noun, ImmutableList<Address> leftOut) {
         return "nothing is known of "
                 + leftOut.stream().limit(NAMES_MAX).map(Address::host).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more running nodes" : "") + "; apart from that, " + explanation;
+    }
+
+    /** Says what to do about the nodes that were left out, if there are any. */
+    Optional<String> advice() {
+        return leftOut.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Make sure that " + leftOut.get(0).host() + " can take part and report in time");
     }
 }

@@ -16,7 +16,7 @@ final class OneLeaderPerTerm extends SafetyCondition {
     private final Map<String, Evidence> firstByTerm = new HashMap<>();
 
     OneLeaderPerTerm(ImmutableSet<Address> members) {
-        super("term", "only one node could have led");
+        super("term");
         this.members = members;
     }
 
@@ -40,5 +40,15 @@ final class OneLeaderPerTerm extends SafetyCondition {
                 contradict(first, now, first + ", and " + now);
             }
         }
+    }
+
+    @Override
+    String lack() {
+        return "only one node could have led";
+    }
+
+    @Override
+    public String advice() {
+        return "Run at least two nodes until one leads, and make sure that it reports its term";
     }
 }

@@ -176,7 +176,7 @@ public final class Property {
         return new ExactlyOnce(ImmutableSet.copyOf(members));
     }
 
-    /** No lock ever has two holders. A crash releases the locks of its node; a pause does not. */
+    /** No lock ever has two holders. A crash releases the locks of its node; a pause does not. Vacuous if no time passes in any section. */
     public static Condition mutualExclusion() {
         return new MutualExclusion();
     }

@@ -11,7 +11,6 @@ import java.util.Optional;
 abstract class SafetyCondition implements Condition {
 
     private final String noun;
-    private final String lack;
     private long seen;
     private boolean hasCompared;
     private Optional<String> contradiction = Optional.empty();
@@ -21,12 +20,13 @@ abstract class SafetyCondition implements Condition {
      * Creates a condition.
      *
      * @param noun names what {@link #count} counts
-     * @param lack why nothing was {@linkplain #compared compared}, as a clause
      */
-    SafetyCondition(String noun, String lack) {
+    SafetyCondition(String noun) {
         this.noun = noun;
-        this.lack = lack;
     }
+
+    /** Why nothing was {@linkplain #compared compared}, as a clause. */
+    abstract String lack();
 
     /** Receives the events of properties up to the first contradiction. */
     abstract void judge(Evidence now);
@@ -74,7 +74,7 @@ abstract class SafetyCondition implements Condition {
     public final String explanation() {
         return contradiction.orElseGet(() -> seen == 0
                 ? "no " + noun + " was seen"
-                : Numbers.counted(seen, noun) + (hasCompared ? " without a conflict" : ", but " + lack));
+                : Numbers.counted(seen, noun) + (hasCompared ? " without a conflict" : ", but " + lack()));
     }
 
     @Override

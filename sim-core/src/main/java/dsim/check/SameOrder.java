@@ -35,7 +35,7 @@ final class SameOrder extends SafetyCondition {
     private int sequences;
 
     SameOrder() {
-        super("delivered message", "no two nodes delivered the same two messages");
+        super("delivered message");
     }
 
     @Override
@@ -75,5 +75,15 @@ final class SameOrder extends SafetyCondition {
                     theirs + " and then " + other.of(before).evidence.action() + ", but " + own.of(before).evidence
                             + " and then " + mine.action());
         }
+    }
+
+    @Override
+    String lack() {
+        return "no two nodes delivered the same two messages";
+    }
+
+    @Override
+    public String advice() {
+        return "Send at least two messages to two nodes, and make sure that both report their deliveries";
     }
 }

@@ -133,4 +133,9 @@ final class SameState implements Condition {
                 .map(each -> ImmutableList.of(each.witness.node()))
                 .orElse(ImmutableList.of());
     }
+
+    @Override
+    public String advice() {
+        return "Keep at least two nodes running, and make sure that each reports its state";
+    }
 }

@@ -9,7 +9,7 @@ final class Unique extends SafetyCondition {
     private final Map<String, Evidence> firstByValue = new HashMap<>();
 
     Unique() {
-        super("value", "there was no second one");
+        super("value");
     }
 
     @Override
@@ -23,5 +23,15 @@ final class Unique extends SafetyCondition {
                 compared();
             }
         }
+    }
+
+    @Override
+    String lack() {
+        return "there was no second one";
+    }
+
+    @Override
+    public String advice() {
+        return "Run until two values have been issued, and make sure that the nodes report them";
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param worstCase of an {@link Eventually} that was met after each trigger, the longest time that this took
  * @param quoted the operations that the explanation quotes, each as the position of its begin among all {@link Operation}
  *     observations of the run, from 1
+ * @param advice for a vacuous verdict, a sentence without a full stop that says what to do; may be empty
  */
 public record Verdict(
         String name,
@@ -35,7 +36,25 @@ public record Verdict(
         boolean isVerbatim,
         Optional<Judged> judged,
         Optional<Duration> worstCase,
-        ImmutableList<Long> quoted) {
+        ImmutableList<Long> quoted,
+        String advice) {
+
+    /** A verdict without advice. */
+    public Verdict(
+            String name,
+            boolean holds,
+            long evaluated,
+            long atNanos,
+            Address node,
+            String explanation,
+            Optional<TraceEvent> cause,
+            ImmutableList<Address> involved,
+            boolean isVerbatim,
+            Optional<Judged> judged,
+            Optional<Duration> worstCase,
+            ImmutableList<Long> quoted) {
+        this(name, holds, evaluated, atNanos, node, explanation, cause, involved, isVerbatim, judged, worstCase, quoted, "");
+    }
 
     /** A verdict that does not report what was examined. */
     public Verdict(
@@ -88,7 +107,7 @@ public record Verdict(
         this(name, holds, evaluated, atNanos, node, explanation, cause, ImmutableList.of());
     }
 
-    /** The verdict of the present state of a condition. It is vacuous if the condition is. */
+    /** The verdict of the present state of a condition. If the condition is vacuous, the verdict holds exactly if the condition does. */
     static Verdict of(
             String name,
             Condition condition,
@@ -101,7 +120,7 @@ public record Verdict(
         Optional<Judged> judged = condition.judged();
         return new Verdict(
                 name,
-                holds || isVacuous,
+                isVacuous ? condition.holds() : holds,
                 isVacuous ? 0 : evaluated,
                 atNanos,
                 condition.node(),
@@ -113,7 +132,8 @@ public record Verdict(
                 false,
                 judged,
                 Optional.empty(),
-                ImmutableList.of());
+                ImmutableList.of(),
+                isVacuous ? judged.flatMap(Judged::advice).orElseGet(condition::advice) : "");
     }
 
     /** A verdict about a whole run. It is vacuous if it holds, and too little was examined. */
@@ -131,7 +151,14 @@ public record Verdict(
                 false,
                 Optional.of(judged),
                 Optional.empty(),
-                ImmutableList.of());
+                ImmutableList.of(),
+                isVacuous ? judged.advice().orElse("") : "");
+    }
+
+    /** Returns this verdict with other {@link #advice}. */
+    public Verdict advising(String sentence) {
+        return new Verdict(
+                name, holds, evaluated, atNanos, node, explanation, cause, involved, isVerbatim, judged, worstCase, quoted, sentence);
     }
 
     /** Whether the check has neither passed nor failed, since it had too little to examine. */

@@ -131,4 +131,32 @@ class JudgedTest {
 
         assertEquals(List.of(true, true, true, false), vacuous);
     }
+
+    @Test
+    void countsOnlyCoveredNodesThatItHasSeen() {
+        assertTrue(play(new Finally("finally", uncounted().covering(NODES, vote -> true)), "a+ b+ a- b-").isVacuous());
+    }
+
+    @Test
+    void explainsAnUndecidedDeadlineByTheStateThatLeftItUndecided() {
+        assertEquals("1 votes", play(check("crash"), "a+ b+ ax bx b- b+ by").explanation());
+    }
+
+    @Test
+    void doesNotHoldIfAFalseConditionCallsItselfVacuous() {
+        Condition unanswered = new ForwardingCondition(Condition.of(event -> {}, any -> false, any -> "no answer"), same -> same) {
+            @Override
+            public boolean isVacuous() {
+                return true;
+            }
+        };
+
+        for (Expectation check : List.of(
+                new Finally("finally", unanswered),
+                new Invariant("always", unanswered),
+                Invariant.sometimes("sometimes", unanswered),
+                new Eventually("eventually", unanswered, Optional.empty(), Trigger.START_OF_RUN, Duration.ZERO))) {
+            assertFalse(play(check, "a+").holds());
+        }
+    }
 }

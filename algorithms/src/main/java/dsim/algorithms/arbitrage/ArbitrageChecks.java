@@ -10,12 +10,13 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.Reason;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
 import dsim.check.Condition;
 import dsim.check.Judged;
+import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +37,8 @@ final class ArbitrageChecks {
                                     : Optional.empty();
                         },
                         () -> "nothing has been found in " + Numbers.counted(received.get(), "publication"))
-                .judging("publication", received::get);
+                .judging("publication", received::get)
+                .advising("Run until a detector has received quotes");
     }
 
     /** Every reported cycle yields a profit when its prices are multiplied again step by step. */
@@ -60,8 +62,11 @@ final class ArbitrageChecks {
                                     : Optional.of(event.node().host() + " reports " + cycle.route() + ", which yields "
                                             + amount.toPlainString());
                         },
-                        () -> Numbers.counted(reports.get(), "report") + ", each with a profit")
-                .judging("report", reports::get);
+                        () -> reports.get() == 0
+                                ? "no cycle was reported"
+                                : Numbers.counted(reports.get(), "report") + ", each with a profit")
+                .judging("report", reports::get)
+                .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
     }
 
     static final class OpportunityOpen implements Condition {
@@ -102,10 +107,27 @@ final class ArbitrageChecks {
     /** Every live detector receives quotes from its feed. */
     static final class FeedHeard implements Condition {
         private final Set<Address> waiting = new LinkedHashSet<>();
-        private final Set<Address> detectors = new HashSet<>();
+        private final Set<Address> detectors = new LinkedHashSet<>();
+
+        /** Quotes count only if they arrive after the latest of these triggers. */
+        private final List<Trigger> since;
+
+        FeedHeard(Trigger... since) {
+            this.since = List.of(since);
+        }
+
+        @Override
+        public Condition after(Trigger trigger) {
+            return trigger.equals(Trigger.CALM)
+                    ? new FeedHeard(trigger, new Trigger("heal"), new Trigger("restart"), new Trigger("resume"))
+                    : new FeedHeard(trigger);
+        }
 
         @Override
         public void on(TraceEvent event) {
+            if (since.stream().anyMatch(trigger -> trigger.isAt(event))) {
+                waiting.addAll(detectors);
+            }
             if (event.kind() == TraceEvent.Kind.CRASH) {
                 detectors.remove(event.node());
             }

@@ -172,7 +172,8 @@ public final class Bitcoin implements AlgorithmProvider {
                         any -> spread.tampered().isEmpty() != isTaken,
                         BlockSpread::tamperedText,
                         any -> Optional.empty())
-                .judging("tampered block", spread::tamperedArrivals);
+                .judging("tampered block", spread::tamperedArrivals)
+                .advising("Add a workload that sends a tampered block to a running node");
     }
 
     private static Condition tipsAgree(BlockSpread spread) {
@@ -181,7 +182,8 @@ public final class Bitcoin implements AlgorithmProvider {
                         any -> spread.hasAccepted() && spread.tipCount() == 1,
                         BlockSpread::tipText,
                         any -> Optional.empty())
-                .judging("node", () -> spread.nodes() < 2 ? 0 : spread.nodes());
+                .judging("node", () -> spread.nodes() < 2 ? 0 : spread.nodes())
+                .advising("Add a node, so that at least two are running");
     }
 
     private static MetricDefinition spread(String name, String doc, ToDoubleFunction<BlockSpread> number) {

@@ -46,9 +46,12 @@ final class ClockChecks {
                                             .flatMap(other -> excess(own, other, claim, maxDriftPpm / 1e6)))
                                     .map(excess -> event.node().host() + " is " + excess);
                         },
-                        () -> "compared with the server: " + Numbers.counted(claiming.size(), "clock"))
+                        () -> claiming.isEmpty()
+                                ? "no clock was corrected"
+                                : Numbers.counted(claiming.size(), "clock") + " stayed within the claimed distance from the server")
                 .involving(() -> references)
                 .judging("clock", claiming::size)
+                .advising("Run until a client has corrected its clock")
                 .covering(
                         clients,
                         observation -> observation instanceof ClockRead read

@@ -163,4 +163,9 @@ public final class EstimateErrors implements Condition {
                                 "largest-bound",
                                 largestBound / MILLIS));
     }
+
+    @Override
+    public String advice() {
+        return "Run until a node has read the clock of another node";
+    }
 }

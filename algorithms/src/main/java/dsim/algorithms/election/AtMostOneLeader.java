@@ -118,4 +118,9 @@ public final class AtMostOneLeader implements Condition {
         ImmutableList<Address> leaders = leadership.holders();
         return leaders.size() < 2 ? TraceEvent.noNode() : leaders.get(1);
     }
+
+    @Override
+    public String advice() {
+        return "Run at least two nodes until an election has ended";
+    }
 }

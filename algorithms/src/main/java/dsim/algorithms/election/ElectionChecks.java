@@ -22,7 +22,8 @@ public final class ElectionChecks {
     private ElectionChecks() {}
 
     /**
-     * {@code leader-agreed}: one node leads and all live nodes know it. Paused nodes do not count as live, and one node alone is no agreement.
+     * {@code leader-agreed}: one node leads and all live nodes know it. Paused nodes do not count as live, and one node alone
+     * is no agreement, unless it had to take over.
      *
      * @param state receives each event before the condition does
      */
@@ -40,13 +41,14 @@ public final class ElectionChecks {
                                     ? explanation.of(objection.get())
                                     : leadership.name(leadership.holders().get(0))
                                             + (leadership.live() == 1
-                                                    ? " leads, but is alone"
+                                                    ? (leadership.hasFollowerTakenOver() ? " has taken over" : " leads, but is alone")
                                                     : " leads, and all " + leadership.live() + " live nodes know it");
                         },
                         leadership -> objection(leadership)
                                 .map(objection -> objection.member().node()))
                 .involving(state::holders)
-                .judging("node", () -> state.live() < 2 ? 0 : state.live());
+                .judging("node", () -> state.live() > 1 || state.hasFollowerTakenOver() ? state.live() : 0)
+                .advising("Add a node, so that at least two are running");
     }
 
     /**
@@ -156,7 +158,8 @@ public final class ElectionChecks {
                                 ? "no node followed a leader"
                                 : Numbers.counted(followers.size(), "node")
                                         + " followed a leader, and none a lower one")
-                .judging("node", followers::size);
+                .judging("node", followers::size)
+                .advising("Run at least two nodes until an election has ended");
     }
 
     /** {@code election-restarted}: an election timed out and was repeated; meant for {@code sometimes}. */

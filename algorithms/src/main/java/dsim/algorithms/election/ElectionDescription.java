@@ -41,7 +41,7 @@ public final class ElectionDescription {
                         (run, shared) -> new AtMostOneLeader(shared.of(LEADERSHIP), longest(run, handoverWithin)))
                 .check(
                         "leader-agreed",
-                        "one node leads and all live nodes know it; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        "one node leads and all live nodes know it; judges all running nodes; vacuous with one alone that did not have to take over, or with one that has not joined",
                         (run, shared) -> ElectionChecks.leaderAgreed(shared.of(LEADERSHIP))
                                 .covering(run.nodes(), ElectionObservation.Joined.class::isInstance))
                 .check(

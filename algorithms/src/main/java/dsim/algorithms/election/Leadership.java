@@ -32,6 +32,11 @@ public final class Leadership implements RoleTracker {
     /** The ids of all nodes that ever joined. */
     private final Set<ProcessId> ids = new HashSet<>();
 
+    private final Set<Address> haveFollowed = new HashSet<>();
+
+    /** Whether no live node led when a node last went down or was paused. */
+    private boolean wasLeftWithoutLeader;
+
     private int live;
     private long takeovers;
     private ImmutableList<Address> holders = ImmutableList.of();
@@ -195,5 +200,15 @@ public final class Leadership implements RoleTracker {
             }
             holders = ImmutableList.copyOf(leadingSinceNanos.keySet());
         }
+        if (before != null && before.isLive() && !after.isLive()) {
+            wasLeftWithoutLeader = holders.isEmpty();
+        } else if (after.isLive() && !after.leads() && after.leader().isPresent()) {
+            haveFollowed.add(event.node());
+        }
+    }
+
+    /** Whether a former follower leads, after the last failure of a node had left the others without a leader. */
+    boolean hasFollowerTakenOver() {
+        return wasLeftWithoutLeader && holders.stream().anyMatch(haveFollowed::contains);
     }
 }

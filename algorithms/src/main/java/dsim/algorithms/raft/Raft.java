@@ -82,7 +82,7 @@ public final class Raft implements AlgorithmProvider {
                         run -> RaftChecks.oneLeaderPerTerm())
                 .check(
                         "logs-agree",
-                        "no two nodes commit different entries at the same index; judges the entries that were committed twice; vacuous without one",
+                        "no two nodes commit different entries at the same index; judges the entries that two nodes have committed; vacuous without one",
                         run -> RaftChecks.logsAgree())
                 .appearances(RaftAppearances::new)
                 .narrator(new Sentences()

@@ -37,12 +37,14 @@ final class RaftChecks {
                         },
                         () -> Numbers.counted(leaders.size(), "term") + " had a leader")
                 .involving(() -> rivals)
-                .judging("term", leaders::size);
+                .judging("term", leaders::size)
+                .advising("Run until a majority of the nodes has elected a leader");
     }
 
     /** State machine safety: no two nodes commit different entries at the same index. */
     static Condition logsAgree() {
         Map<Integer, Committed> entries = new HashMap<>();
+        Map<Integer, Address> firstNodes = new HashMap<>();
         Set<Integer> compared = new HashSet<>();
         return Condition.until(
                         event -> {
@@ -51,12 +53,18 @@ final class RaftChecks {
                             }
                             Optional<Committed> earlier =
                                     Optional.ofNullable(entries.putIfAbsent(entry.index(), entry));
-                            earlier.ifPresent(any -> compared.add(entry.index()));
+                            if (!firstNodes.computeIfAbsent(entry.index(), any -> event.node()).equals(event.node())) {
+                                compared.add(entry.index());
+                            }
                             return earlier.filter(first -> !first.equals(entry))
                                     .map(first -> event.node().host() + " committed '" + entry.command() + "' as entry "
                                             + entry.index() + ", which was '" + first.command() + "'");
                         },
-                        () -> "entries that were committed more than once: " + compared.size())
-                .judging("entry", compared::size);
+                        () -> compared.isEmpty()
+                                ? "no two nodes committed an entry, so there were no logs to compare"
+                                : "the logs agree on " + Numbers.grouped(compared.size())
+                                        + (compared.size() == 1 ? " committed entry" : " committed entries"))
+                .judging("entry", compared::size)
+                .advising("Add a workload, and let a majority of the nodes reach each other");
     }
 }

@@ -32,6 +32,6 @@ public final class OfflineRun {
                 .map(arrival -> new PlannedAction(
                         Duration.between(file.origin(), arrival.at()), arrival.message(), ImmutableList.of(node)))
                 .collect(ImmutableList.toImmutableList());
-        return ScenarioRun.of(scenario.withWorkload(messages), sinks);
+        return UntestedChecks.excuseAll(ScenarioRun.of(scenario.withWorkload(messages), sinks));
     }
 }

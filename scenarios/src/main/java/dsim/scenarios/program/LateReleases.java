@@ -119,4 +119,9 @@ final class LateReleases implements Condition {
     public ImmutableList<Address> involved() {
         return exclusion.involved();
     }
+
+    @Override
+    public String advice() {
+        return exclusion.advice();
+    }
 }

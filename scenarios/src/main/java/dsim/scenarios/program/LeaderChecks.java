@@ -32,10 +32,11 @@ final class LeaderChecks {
                         .orElseGet(() -> isSettled.test(leaders)
                                 ? "all programs knew the same leader when they exited"
                                 : leaders.description()
-                                        + (leaders.voters() < 2 ? ", but is alone" : ", and all live nodes know it")),
+                                        + (leaders.voters() < 2 ? (leaders.hasFollowerTakenOver() ? " after taking over" : ", but is alone") : ", and all live nodes know it")),
                 leaders -> objection.apply(leaders).map(Leaders.Objection::node));
         return edition.isAtLeast(ProgramSettings.Edition.FOURTH)
-                ? agreed.judging("node", () -> state.voters() < 2 ? 0 : state.voters())
+                ? agreed.judging("node", () -> state.voters() > 1 || state.hasFollowerTakenOver() ? state.voters() : 0)
+                        .advising("Add a node, so that at least two are running")
                 : agreed;
     }
 
@@ -52,7 +53,8 @@ final class LeaderChecks {
                 .mapToLong(config -> config.handover().toNanos())
                 .max()
                 .orElse(run.config().handover().toNanos());
-        return new AtMostOne(leaders, handover, run.config().edition().isAtLeast(ProgramSettings.Edition.THIRD));
+        return new AtMostOne(leaders, handover, run.config().edition().isAtLeast(ProgramSettings.Edition.THIRD))
+                .advising("Run until a node leads, and make sure that a rule with 'leader' matches its line");
     }
 
     private static Optional<Address> second(Leaders leaders) {

@@ -49,9 +49,13 @@ final class Leaders implements RoleTracker {
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
     private final Set<Address> haveLed = new HashSet<>();
 
+    /** Whether no live node led when a node last went down or was paused. */
+    private boolean wasLeftWithoutLeader;
+
     @Override
     public void on(TraceEvent event) {
         Address node = event.node();
+        boolean wasLive = isLive(node);
         switch (event.kind()) {
             case OBSERVATION -> observe(node, event.subject());
             case CRASH -> {
@@ -69,6 +73,18 @@ final class Leaders implements RoleTracker {
         } else {
             leadingSinceNanos.remove(node);
         }
+        if (wasLive && !isLive(node)) {
+            wasLeftWithoutLeader = leadingSinceNanos.isEmpty();
+        }
+    }
+
+    private boolean isLive(Address node) {
+        return accepted.containsKey(node) && !paused.contains(node);
+    }
+
+    /** Whether a node has succeeded another leader, after the last failure of a node had left the others without one. */
+    boolean hasFollowerTakenOver() {
+        return wasLeftWithoutLeader && !leadingSinceNanos.isEmpty() && haveLed.size() > 1;
     }
 
     /** What followers have said of a sole leader does not apply to its successor. */

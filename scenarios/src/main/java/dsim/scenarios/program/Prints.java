@@ -151,6 +151,11 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                             + (who == Who.EACH ? ": '" : " printed '") + line + "'");
         }
 
+        @Override
+        public String advice() {
+            return "Make sure that the program starts and prints at least one line";
+        }
+
         private String shortfall(Address counted) {
             if (who == Who.NONE && count(counted) == 0) {
                 return lines == 0 ? "no line was printed at all" : "no such line among " + Numbers.grouped(lines);

@@ -83,4 +83,9 @@ final class ProgramStates implements Condition {
     public ImmutableList<Address> involved() {
         return current().involved();
     }
+
+    @Override
+    public String advice() {
+        return current().advice();
+    }
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.run;
 
+import dsim.check.Bound;
 import dsim.check.Expectation;
 import dsim.check.Linearizable;
 import dsim.check.Verdict;
@@ -13,11 +14,28 @@ import java.util.List;
  */
 record Claim(Expectation expectation, boolean isOfPrograms) {
 
-    /** A history that is empty or undecided is no failure. Neither is a count of 0 where the rules of programs may have missed all. */
+    /**
+     * A check that has examined nothing is no failure, such as a history that is empty or undecided. The exception is a count of 0
+     * below its bound, unless the rules of programs may have missed all.
+     */
     Verdict verdict(long endNanos) {
-        Verdict verdict = expectation.verdict(endNanos);
-        boolean isOpen = verdict.evaluated() == 0 && (isOfPrograms || expectation instanceof Linearizable);
-        return marked(verdict, isOpen, isOfPrograms);
+        Verdict own = expectation.verdict(endNanos);
+        boolean isOpen = own.evaluated() == 0 && (isOfPrograms || !(expectation instanceof Bound));
+        Verdict verdict = marked(own, isOpen, isOfPrograms);
+        return verdict.isVacuous() ? verdict.advising(own.advice().isEmpty() ? generalAdvice() : own.advice()) : verdict;
+    }
+
+    private String generalAdvice() {
+        if (expectation instanceof Linearizable history) {
+            if (history.hasAnsweredRead()) {
+                return "Use fewer clients at a time, or more keys";
+            } else if (history.isEmpty()) {
+                return isOfPrograms ? "Add 'watch' rules whose 'begin' and 'end' match the clients' lines" : "Add a workload, or let the nodes reach each other so that they accept it";
+            }
+            return "Let the clients read at a time when the nodes can answer";
+        }
+        return "Run for longer, or add the workload or the fault that "
+                + (expectation instanceof Bound ? "this metric measures" : "this check is about");
     }
 
     static Verdict marked(Verdict verdict, boolean isVacuous, boolean isVerbatim) {

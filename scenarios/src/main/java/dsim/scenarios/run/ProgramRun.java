@@ -187,7 +187,7 @@ final class ProgramRun implements TraceSink {
     private Verdict verdict(String name, Checker.Result said, RunResult result) {
         Judged judged = new Judged(said.status() == Status.VACUOUS ? 0 : activity, "line or message");
         String reason = said.status() == Status.PASS
-                ? "it accepted the run; lines and messages: " + Numbers.grouped(activity)
+                ? "it accepted a run with " + Numbers.grouped(activity) + (activity == 1 ? " line or message" : " lines and messages")
                 : said.reason();
         long endNanos = result.virtualNanos();
         Verdict verdict = Verdict.of(
@@ -211,7 +211,8 @@ final class ProgramRun implements TraceSink {
                 true,
                 verdict.judged(),
                 verdict.worstCase(),
-                ImmutableList.of());
+                ImmutableList.of(),
+                activity == 0 && said.status() == Status.PASS ? "Make sure that the programs print or send something" : "");
     }
 
     private Checker.Result call(Checker<?> checker, RunResult result) {

@@ -248,19 +248,27 @@ public final class RunReport {
                 result.verdicts().stream().filter(verdict -> !verdict.holds()).count();
 
         return unreachable.orElseGet(() -> switch (result.outcome()) {
-            case PASS -> all == 0 ? "there are no checks" : "all checks passed (" + all + ")";
+            case PASS -> all == 0 ? "there are no checks" : passed(all);
             case FAIL -> failed + " of " + Numbers.counted(all, "check") + " failed";
-            default ->
-                result.ledger().isVacuous()
-                        ? "a fault had no effect, so the run did not test it (may-be-idle: true allows this)"
-                        : otherVacuity();
+            default -> vacuity();
         });
     }
 
-    private String otherVacuity() {
-        long vacuous = result.verdicts().stream().filter(Verdict::isVacuous).count();
-        if (vacuous > 0) {
-            return vacuous + " of " + Numbers.counted(result.verdicts().size(), "check") + " had too little to judge";
+    /** A live run may pass although it has not tested a check. */
+    private String passed(int all) {
+        long untested = result.verdicts().stream().filter(Verdict::isVacuous).count();
+        return untested == 0 ? "all checks passed (" + all + ")" : "no check failed; " + untested + " of " + all + " not tested";
+    }
+
+    private String vacuity() {
+        List<Verdict> vacuous = result.verdicts().stream().filter(Verdict::isVacuous).toList();
+        if (!vacuous.isEmpty()) {
+            return (result.ledger().isVacuous() ? "a fault had no effect, and " : "")
+                    + (vacuous.size() == 1
+                            ? "'" + vacuous.get(0).name() + "' was not tested"
+                            : vacuous.size() + " of " + result.verdicts().size() + " checks were not tested");
+        } else if (result.ledger().isVacuous()) {
+            return "a fault had no effect, so the run did not test it (may-be-idle: true allows this)";
         }
         return result.metrics().containsKey(Programs.UNMATCHED_RULES)
                 ? "a watch rule matched no line (see the warnings), or no random fault had an effect"
@@ -272,7 +280,7 @@ public final class RunReport {
         return "a fault had no effect" + (scenario.claims().isEmpty() ? "" : ", or a check had nothing to judge");
     }
 
-    /** The reason why a check passed or failed; for a failure also the last relevant event. */
+    /** The reason why a check passed or failed; for a failure also the last relevant event, and for a vacuous check what to do. */
     public static String explanation(Verdict verdict) {
         return (verdict.isVerbatim()
                         ? verdict.explanation().replace('\t', ' ')
@@ -280,7 +288,8 @@ public final class RunReport {
                 + verdict.cause()
                         .filter(event -> !isQuoted(event.subject()))
                         .map(event -> "; last change at " + time(event.timeNanos()) + ": " + EventText.words(event))
-                        .orElse("");
+                        .orElse("")
+                + (verdict.advice().isEmpty() ? "" : ". " + verdict.advice());
     }
 
     /** Whether the explanation of a check has this observation already. */

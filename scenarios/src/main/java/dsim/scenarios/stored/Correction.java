@@ -49,7 +49,11 @@ public record Correction(String owner, Revision revision) {
                     "a check that judged nothing, or left out a running node, is vacuous",
                     ImmutableSet.of(Results.CHECKS)),
             TCP_TIMEOUT,
-            JAVA_HASHES);
+            JAVA_HASHES,
+            new Revision(
+                    9,
+                    "a check passes exactly if it could have failed, and a planned fault may be idle beside random ones",
+                    ImmutableSet.of(Results.CHECKS)));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

@@ -144,14 +144,15 @@ public record Results(ImmutableMap<Key, Object> values) {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The changed values that a correction accounts for. A corrected check may have made a run vacuous that passed. */
+    /** The changed values that a correction accounts for. A corrected check may turn a pass into vacuous, or the reverse. */
     public ImmutableList<Key> explainedIn(Results later, Correction correction) {
         Key verdict = Key.of(VERDICT);
-        boolean hasLostEvidence = get(verdict).equals(Status.PASS.toString())
-                && later.get(verdict).equals(Status.VACUOUS.toString())
-                && values.keySet().stream().filter(Key::isOutcomeOfCheck).anyMatch(correction::explains);
+        boolean hasOtherEvidence = ImmutableSet.of(get(verdict), later.get(verdict))
+                        .equals(ImmutableSet.of(Status.PASS.toString(), Status.VACUOUS.toString()))
+                && (correction.explains(Key.of(CHECKS))
+                        || values.keySet().stream().filter(Key::isOutcomeOfCheck).anyMatch(correction::explains));
         return changedIn(later).stream()
-                .filter(key -> correction.explains(key) || hasLostEvidence && key.equals(verdict))
+                .filter(key -> correction.explains(key) || hasOtherEvidence && key.equals(verdict))
                 .collect(ImmutableList.toImmutableList());
     }
 

@@ -98,4 +98,9 @@ public final class LookupStatistics implements Condition {
     public Measurement failures() {
         return lookups == 0 ? Measurement.NONE : Measurement.of(lookups, (double) failures / lookups);
     }
+
+    @Override
+    public String advice() {
+        return "Add a workload with lookups, and run until one has finished";
+    }
 }

@@ -18,6 +18,8 @@ import java.util.function.ToLongFunction;
 /** A condition on the whole ring. It is evaluated when a pointer or an entry has changed. */
 public final class RingCheck implements Condition {
 
+    private static final String ENTRY = "entry";
+
     private final RingView ring = new RingView();
     private final Function<RingView, Optional<String>> defect;
     private final String noun;
@@ -47,7 +49,7 @@ public final class RingCheck implements Condition {
     public static RingCheck ofEntries() {
         return new RingCheck(
                 RingCheck::keysAtTheirOwner,
-                "entry",
+                ENTRY,
                 ring -> ring.members().stream()
                         .mapToLong(member -> ring.entriesOf(member.self().id()).size())
                         .sum());
@@ -78,8 +80,26 @@ public final class RingCheck implements Condition {
 
     @Override
     public String explanation() {
-        return defect().orElseGet(() -> Numbers.counted(ring.members().size(), "member")
-                + (cases.applyAsLong(ring) == 0 ? ", so no " + noun + " can be wrong" : " in the ring"));
+        return defect().orElseGet(this::description);
+    }
+
+    private String description() {
+        String members = Numbers.counted(ring.members().size(), "member");
+        long count = cases.applyAsLong(ring);
+        if (noun.equals(ENTRY)) {
+            return count == 0 ? "no member holds an entry" : "every entry is at its owner, among " + members;
+        } else if (count == 0) {
+            return "one member alone is no ring";
+        }
+        Cycles cycles = Cycles.of(ring);
+        return cycles.lost()
+                .map(peer -> peer + " has no live successor among " + members)
+                .orElse(members + " form " + (cycles.count() == 1 ? "one ring" : cycles.count() + " separate rings"));
+    }
+
+    @Override
+    public String advice() {
+        return noun.equals(ENTRY) ? "Add a workload that stores an entry" : "Add a node, so that at least two are running";
     }
 
     /** A member from which no live member can be reached; or else the number of cycles. */
@@ -127,7 +147,7 @@ public final class RingCheck implements Condition {
     }
 
     public static Optional<String> separateRings(RingView ring) {
-        return Cycles.of(ring).count() > 1 ? Optional.empty() : Optional.of("there is one ring");
+        return Cycles.of(ring).count() > 1 ? Optional.empty() : Optional.of(oneRing(ring).orElse("there is one ring"));
     }
 
     /** {@code ordered-ring}: following the successors once round the cycle passes all identifiers once. */

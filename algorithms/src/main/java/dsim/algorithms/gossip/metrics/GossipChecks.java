@@ -28,9 +28,13 @@ final class GossipChecks {
                                 .map(each ->
                                         each.peer().host() + " accepted " + each.message() + " as new a second time")
                                 .orElseGet(
-                                        () -> "deliveries: " + Numbers.grouped(deliveries.count()) + ", no duplicates"),
+                                        () -> deliveries.count() == 0
+                                                ? "no peer accepted a message"
+                                                : "peers accepted a message " + Numbers.counted(deliveries.count(), "time")
+                                                        + ", and no peer the same one twice"),
                         deliveries -> deliveries.duplicate().map(Duplicate::peer))
-                .judging("delivery", observed::count);
+                .judging("delivery", observed::count)
+                .advising("Run until a message has reached another peer");
     }
 
     /** Every message has reached its audience, and there is at least one. */
@@ -49,7 +53,8 @@ final class GossipChecks {
                                         .orElseGet(() -> Numbers.counted(
                                                         deliveries.messages().size(), "message")
                                                 + " reached every peer that had joined"))
-                .judging("delivery", observed::count);
+                .judging("delivery", observed::count)
+                .advising("Run until a message has reached another peer");
     }
 
     static Condition noFalseDeaths() {
@@ -66,7 +71,8 @@ final class GossipChecks {
                 .involving(() -> observed.firstFalseDeath().stream()
                         .map(each -> each.victim().address())
                         .toList())
-                .judging("peer", observed::linked);
+                .judging("peer", observed::linked)
+                .advising("Run until two peers have become neighbours");
     }
 
     /**
@@ -110,8 +116,16 @@ final class GossipChecks {
                 return node().host() + " is down, and no seed has removed it";
             }
             int unwatched = failures.unreported().size();
-            return "crashed peers that a seed removed: " + failures.removals() + " of " + failures.crashes()
-                    + (unwatched == 0 ? "" : "; without a live neighbour: " + unwatched);
+            if (failures.crashes() == 0) {
+                return "no peer crashed";
+            }
+            return "the seeds removed " + failures.removals() + " of " + Numbers.counted(failures.crashes(), "crashed peer")
+                    + (unwatched == 0 ? "" : "; " + unwatched + " had no live neighbour that could report the crash");
+        }
+
+        @Override
+        public String advice() {
+            return "Crash a peer that has a live neighbour";
         }
 
         @Override

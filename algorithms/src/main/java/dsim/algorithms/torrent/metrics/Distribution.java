@@ -145,6 +145,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
                         },
                         any -> waiting.isEmpty(),
                         any -> nodes - waiting.size() + " of " + nodes + " nodes have the file")
-                .judging("node", () -> nodes);
+                .judging("node", () -> nodes)
+                .advising("Add a node that needs the file");
     }
 }

@@ -72,4 +72,9 @@ public final class LowerBound implements Condition {
     public Address node() {
         return node;
     }
+
+    @Override
+    public String advice() {
+        return "Run until a download has finished";
+    }
 }

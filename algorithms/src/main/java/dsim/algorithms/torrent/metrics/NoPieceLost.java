@@ -91,4 +91,9 @@ public final class NoPieceLost implements Condition {
                 ? "no peer with the whole file has joined"
                 : (copies.length - lost) + " of " + copies.length + " pieces are stored by a present peer";
     }
+
+    @Override
+    public String advice() {
+        return "Add a peer with 'seed: true', and keep it up until it has joined";
+    }
 }

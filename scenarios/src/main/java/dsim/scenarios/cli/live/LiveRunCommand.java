@@ -63,7 +63,7 @@ public final class LiveRunCommand implements Callable<Integer> {
         return new LiveSession(console, options, files)
                 .overrides(OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()))
                 .note(ignored(scenario))
-                .unchecked(unchecked)
+                .usersChecksWithout(unchecked)
                 .run(plan, atMost);
     }
 

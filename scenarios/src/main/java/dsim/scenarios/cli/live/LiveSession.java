@@ -31,6 +31,7 @@ import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveResult;
 import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.live.Recorder;
+import dsim.scenarios.live.UntestedChecks;
 import dsim.scenarios.run.RunReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +58,7 @@ final class LiveSession {
     private Supplier<Optional<Command>> partner = Optional::empty;
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
     private ImmutableList<String> unchecked = ImmutableList.of();
+    private boolean hasUsersChecks;
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
     private Optional<String> retry = Optional.empty();
@@ -102,8 +104,9 @@ final class LiveSession {
         return this;
     }
 
-    /** Sets the checks of the scenario that were left out. */
-    LiveSession unchecked(ImmutableList<String> checks) {
+    /** States that the checks are from the user's scenario and not from the command, and names the checks that were left out. */
+    LiveSession usersChecksWithout(ImmutableList<String> checks) {
+        hasUsersChecks = true;
         unchecked = checks;
         return this;
     }
@@ -245,7 +248,7 @@ final class LiveSession {
 
     private Document runReport(
             LiveResult result, long wallMillis, Optional<SpaceTimeRecorder> diagram, Optional<String> failure) {
-        RunReport report = new RunReport(result.run());
+        RunReport report = new RunReport(hasUsersChecks ? result.run() : UntestedChecks.excuseAll(result.run()));
         failure.flatMap(any -> partner.get()).ifPresent(report::next);
         if (!unchecked.isEmpty()) {
             report.fact(

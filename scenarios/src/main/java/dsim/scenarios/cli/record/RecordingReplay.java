@@ -14,9 +14,11 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.Recording;
+import dsim.scenarios.live.UntestedChecks;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.stored.Correction;
 import dsim.trace.TraceSink;
@@ -98,8 +100,8 @@ public final class RecordingReplay {
             long begun = console.clock().read();
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
-            LiveObserver observer = RecordedMode.of(console, header(console, file))
-                    .flatMap(mode -> mode.observer(console))
+            Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, header(console, file));
+            LiveObserver observer = command.flatMap(mode -> mode.observer(console))
                     .orElse(event -> {});
             LiveReplayRun replay = run(console, file, drawn, observer, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
@@ -110,7 +112,8 @@ public final class RecordingReplay {
                 files.write(report);
                 return ExitCode.DIVERGED;
             }
-            RunReport report = new RunReport(replay.result().run())
+            RunResult result = replay.result().run();
+            RunReport report = new RunReport(command.isPresent() ? UntestedChecks.excuseAll(result) : result)
                     .in(RunReport.World.LIVE_REPLAY)
                     .wallMillis(wallMillis);
             addResult(report, observer, interruption);

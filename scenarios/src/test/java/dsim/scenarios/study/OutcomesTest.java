@@ -1,0 +1,32 @@
+package dsim.scenarios.study;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.document.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OutcomesTest {
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        # passed, failed, vacuous, left out, every run, half of the runs
+        1, 0, 0, 9, PASS,    PASS
+        0, 0, 0, 9, VACUOUS, VACUOUS
+        5, 0, 5, 9, VACUOUS, PASS
+        4, 0, 5, 0, VACUOUS, VACUOUS
+        0, 1, 5, 9, FAIL,    FAIL
+        """)
+    void combinesRuns(long passed, long failed, long vacuous, long leftOut, Status ofEvery, Status ofHalf) {
+        Outcomes outcomes = new Outcomes(passed, failed, vacuous, leftOut);
+
+        assertEquals(ofEvery, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
+        assertEquals(ofHalf, outcomes.verdict(Outcomes.Demand.HALF_OF_THE_RUNS));
+    }
+
+    @Test
+    void countsAFailureAlthoughAllRandomFaultsMissed() {
+        assertEquals(RunOutcome.FAIL, RunOutcome.of(Status.FAIL, true));
+    }
+}
