@@ -72,7 +72,7 @@ final class StudentFolders {
             console.report("the class list changes no value of the scenario, so only checkers and drawn numbers use its cells."
                     + " A value is a cell PATH=VALUE, or one in a column such as nodes.p.python");
         }
-        Submission usual = Iterables.find(students, each -> list.of(each.student()).isEmpty(), students.get(0));
+        Submission usual = students.stream().filter(each -> list.of(each.student()).isEmpty()).findFirst().orElse(students.get(0));
         return Stream.concat(students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
                 .toList();
     }

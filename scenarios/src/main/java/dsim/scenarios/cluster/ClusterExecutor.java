@@ -29,7 +29,7 @@ public final class ClusterExecutor implements RunExecutor {
 
     private static final int BATCHES_MAX = 1024;
 
-    /** What is lost with a machine, and what the cluster spends on a batch, are both small compared to this. */
+    /** The largest batch. It keeps both the overhead of a batch and the work that is lost with a machine small. */
     private static final int RUNS_MAX = 1000;
 
     /** A run of programs takes up to many seconds. */

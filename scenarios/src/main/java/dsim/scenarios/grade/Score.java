@@ -2,7 +2,6 @@ package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
@@ -73,13 +72,13 @@ record Score(ImmutableList<Duty> duties) {
             Duty result = inRun(duty, run, mark);
             results.put(RunOutcome.of(result.status(), run.summary().haveRandomFaultsMissed()), result);
         }
-        Duty own = Iterables.getFirst(results.values(), duty);
+        Duty own = results.values().stream().findFirst().orElse(duty);
         mark.obstacle().ifPresent(cause ->
                 results.put(RunOutcome.VACUOUS, own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))));
         return switch (Outcomes.of(results.keys().stream()).verdict(Outcomes.Demand.EVERY_RUN)) {
             case PASS -> results.get(RunOutcome.PASS).get(0);
             case FAIL -> results.get(RunOutcome.FAIL).get(0);
-            default -> Iterables.getFirst(results.get(RunOutcome.VACUOUS), own.judged(Status.VACUOUS, Mark.NO_FAULT_HIT));
+            default -> results.get(RunOutcome.VACUOUS).stream().findFirst().orElse(own.judged(Status.VACUOUS, Mark.NO_FAULT_HIT));
         };
     }
 

@@ -35,7 +35,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A table with a row for each student. The name of the folder is in the column {@code folder} or {@code student}, or else in the
+ * A table with a row for each student. The name of the folder is in the column "folder" or "student", or else in the
  * first. A value is a cell of the form {@code PATH=VALUE}, or one in a column that a path names.
  *
  * @param students the names of the folders, in the order of the rows
@@ -145,7 +145,7 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
         private static String inLowerCase(String path) {
             List<String> steps = new ArrayList<>();
             for (String step : Splitter.on('.').split(path)) {
-                boolean isName = Iterables.getLast(steps, "").matches("nodes|cells|message-type");
+                boolean isName = !steps.isEmpty() && Iterables.getLast(steps).matches("nodes|cells|message-type");
                 steps.add(isName ? step : Ascii.toLowerCase(step));
             }
             return String.join(".", steps);
