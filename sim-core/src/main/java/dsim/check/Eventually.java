@@ -38,7 +38,7 @@ public final class Eventually implements Expectation {
     private final ImmutableSet<TraceEvent.Kind> kinds;
 
     /** When the calm begins. */
-    private final long fromNanos;
+    private long fromNanos;
 
     private long nowNanos;
     private boolean hasBegun;
@@ -85,6 +85,26 @@ public final class Eventually implements Expectation {
         this(name, condition, within, new Trigger(after.word()), Duration.ZERO);
     }
 
+    /**
+     * Announces a fault whose time was not known before the run. A check {@linkplain Trigger#CALM after the calm} then starts anew.
+     *
+     * @param overAtNanos when that fault will be over
+     */
+    public void postponeCalm(long overAtNanos) {
+        if (after.isCalm()) {
+            fromNanos = Math.max(fromNanos, overAtNanos);
+            hasBegun = false;
+            pending.clear();
+            triggers = 0;
+            met = 0;
+            longestNanos = -1;
+            worst = null;
+            open = null;
+            missed = null;
+            incomplete = null;
+        }
+    }
+
     /** Begins the calm after all events of its first instant. */
     private void beginCalm(long timeNanos) {
         if (!hasBegun && timeNanos > fromNanos) {
@@ -101,11 +121,8 @@ public final class Eventually implements Expectation {
     @Override
     public void on(TraceEvent event) {
         advance(event.timeNanos());
-        if (missed != null) {
-            return;
-        }
         condition.on(event);
-        if (!hasBegun) {
+        if (missed != null || !hasBegun) {
             return;
         }
         if (after.isAt(event)) {

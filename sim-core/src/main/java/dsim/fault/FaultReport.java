@@ -17,7 +17,8 @@ public record FaultReport(ImmutableList<Line> lines) implements FaultLedger {
      * @param affected the number of messages or nodes affected
      * @param effect the effect in words, such as {@code cut 41 messages} or {@code crashed p7}
      * @param nodes the affected nodes; empty for a fault of links
-     * @param parts the nodes of each part of a random partition; empty for other faults
+     * @param parts the nodes of each block of a partition, or the senders and the receivers of another fault of links;
+     *     empty for other faults
      */
     public record Line(
             FaultSchedule.Entry entry,

@@ -7,6 +7,12 @@ import java.util.Optional;
 /** The faults of a run. They may overlap. */
 public record FaultSchedule(ImmutableList<Entry> entries) {
 
+    /** A condition that a fault waits for. Scenarios make one from the key {@code when}. */
+    public interface When {
+        /** The condition as reports name it, such as {@code has-leader}. */
+        String name();
+    }
+
     /**
      * A fault with its time.
      *
@@ -15,8 +21,15 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
      * @param mayBeIdle whether the run is valid if the fault has no effect
      * @param text the fault as written in a scenario, beginning with its {@linkplain FaultKind#toString() kind}. It is the subject
      *     of the fault's events, and triggers recognise the kind by it
+     * @param when if present, the fault begins just after the step in which this first holds, and {@code at} is the earliest time
      */
-    public record Entry(Duration at, Optional<Duration> lasting, Fault fault, boolean mayBeIdle, String text) {
+    public record Entry(
+            Duration at, Optional<Duration> lasting, Fault fault, boolean mayBeIdle, String text, Optional<When> when) {
+
+        /** A fault that begins at a fixed time. */
+        public Entry(Duration at, Optional<Duration> lasting, Fault fault, boolean mayBeIdle, String text) {
+            this(at, lasting, fault, mayBeIdle, text, Optional.empty());
+        }
 
         /** Checks that the duration is positive and the beginning not negative. */
         public Entry {
@@ -30,7 +43,10 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
         }
     }
 
-    /** Returns the time at which the last fault is over. A fault without a duration is over when it begins. */
+    /**
+     * Returns the time at which the last fault is over. A fault without a duration is over when it begins. A fault that waits for a
+     * condition counts with its earliest time.
+     */
     public Duration end() {
         return entries.stream()
                 .map(entry -> entry.at().plus(entry.lasting().orElse(Duration.ZERO)))

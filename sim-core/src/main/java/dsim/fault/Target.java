@@ -15,6 +15,9 @@ public sealed interface Target {
     /** The nodes that the latest crash has affected. */
     record LastCrashed() implements Target {}
 
+    /** The node whose step has made the {@linkplain FaultSchedule.Entry#when condition} of the fault true. */
+    record Trigger() implements Target {}
+
     /** The nodes of all parts. */
     record Union(ImmutableList<Target> parts) implements Target {}
 

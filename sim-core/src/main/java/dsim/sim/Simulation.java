@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Storage;
+import dsim.check.Condition;
 import dsim.check.RoleTracker;
 import dsim.codec.Transport;
 import dsim.fault.FaultReport;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /**
  * A simulated run of actors. The same configuration and seed give the same events in the same order.
@@ -60,7 +62,10 @@ public final class Simulation {
         TimerSlots timerSlots = new TimerSlots();
         events = new EventSlots(isCanonical);
         nodes = new NodeTable(plan.nodes.stream().map(SimNode.Plan::address).toList());
-        trace = new TraceDispatcher(ImmutableList.copyOf(plan.sinks));
+        trace = new TraceDispatcher(ImmutableList.<TraceSink>builder()
+                .addAll(plan.sinks)
+                .addAll(plan.conditions.values())
+                .build());
         Prefetcher prefetcher = new Prefetcher(events, timerSlots, nodes, trace.isActive());
         EventOrder order = new EventOrder(events, timerSlots, StreamKey.of(seed, "ties"), isCanonical, prefetcher);
         scheduler = new Scheduler(new EventQueue(order), events, plan.limits, seed);
@@ -76,7 +81,8 @@ public final class Simulation {
                 trace,
                 ImmutableMap.copyOf(plan.roles),
                 StreamKey.of(seed, "faults"),
-                plan.faults);
+                plan.faults,
+                plan.conditions);
         streams = new StreamRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, ids, encoder, trace);
         sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, trace, plan.sinks);
         addNodes(plan, ids);
@@ -173,7 +179,7 @@ public final class Simulation {
             case TASK -> ((Runnable) subject).run();
             case ACTION -> act(node, subject);
             case STORED -> storages.deliver(node, subject);
-            case FAULT -> faults.begin((FaultInjector.ScheduledFault) subject);
+            case FAULT -> faults.onDue((FaultInjector.ScheduledFault) subject);
             case FAULT_END -> faults.end((FaultInjector.ScheduledFault) subject);
         }
     }
@@ -228,6 +234,7 @@ public final class Simulation {
         private final List<ActionPlan> actions = new ArrayList<>();
         private final List<TraceSink> sinks = new ArrayList<>();
         private final Map<String, RoleTracker> roles = new LinkedHashMap<>();
+        private final Map<Integer, FaultCondition> conditions = new LinkedHashMap<>();
         private Function<? super StreamKey, Network> network = key -> {
             throw new IllegalStateException("a simulation needs a network");
         };
@@ -315,6 +322,18 @@ public final class Simulation {
         /** Sets the faults. Default: none. */
         public Builder faults(FaultSchedule faults) {
             this.faults = faults;
+            return this;
+        }
+
+        /**
+         * Supplies the condition of a fault. Required for each fault that {@linkplain FaultSchedule.Entry#when waits for one}.
+         *
+         * @param fault its position in the schedule, from 0
+         * @param condition is only read, so add it as a {@link #sink} too
+         * @param onBegin receives the time at which the fault begins, in nanoseconds
+         */
+        public Builder when(int fault, Condition condition, LongConsumer onBegin) {
+            conditions.put(fault, new FaultCondition(condition, onBegin));
             return this;
         }
 

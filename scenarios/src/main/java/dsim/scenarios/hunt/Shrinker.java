@@ -6,7 +6,9 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.document.Numbers;
+import dsim.fault.Fault;
 import dsim.fault.FaultReport;
+import dsim.fault.Target;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.ExpectationSpec;
@@ -184,6 +186,7 @@ public final class Shrinker {
             Variations.shrink(() -> best, this::fails);
             minimize(FAULTS);
             nameNodes();
+            fixTimes();
             weakenFaults();
             if (mayRemoveParticipants()) {
                 removeNodes();
@@ -314,7 +317,7 @@ public final class Shrinker {
             Tree fault = best.draft().list(FAULTS).get(i);
             FaultReport.Line effect = best.result().ledger().lines().get(i);
             String path = FAULTS + "[" + i + "].";
-            if (!effect.parts().isEmpty()) {
+            if (!effect.parts().isEmpty() && hasUnnamedBlocks(effect.entry().fault())) {
                 fails(best.draft()
                         .with(
                                 path + "partition",
@@ -324,6 +327,24 @@ public final class Shrinker {
                 if (has(fault, kind) && !effect.nodes().isEmpty()) {
                     fails(best.draft().with(path + kind, target(effect.nodes())));
                 }
+            }
+        }
+    }
+
+    private static boolean hasUnnamedBlocks(Fault fault) {
+        return fault instanceof Fault.Split
+                || fault instanceof Fault.Partition partition
+                        && !partition.blocks().stream().allMatch(Target.Nodes.class::isInstance);
+    }
+
+    /** Replaces the condition of a fault by the next full millisecond after it held. A fault that needs the exact step keeps it. */
+    private void fixTimes() {
+        for (int i = 0; i < best.draft().list(FAULTS).size(); i++) {
+            FaultReport.Line effect = best.result().ledger().lines().get(i);
+            if (effect.entry().when().isPresent() && effect.armedAtNanos().isPresent()) {
+                String path = FAULTS + "[" + i + "].";
+                long at = (effect.armedAtNanos().getAsLong() / MILLI + 1) * MILLI;
+                fails(best.draft().with(path + "when", "").with(path + "at", Quantity.DURATION.text(at)));
             }
         }
     }

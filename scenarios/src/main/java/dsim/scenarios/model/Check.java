@@ -6,11 +6,14 @@ import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
 import dsim.check.Trigger;
+import dsim.fault.FaultSchedule;
 
 /** A check of an algorithm that a scenario names. */
-public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinition<C> definition) {
+public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinition<C> definition)
+        implements FaultSchedule.When {
 
     /** The name in scenarios, such as {@code at-most-one-leader}. */
+    @Override
     public String name() {
         return definition.name();
     }
@@ -18,11 +21,8 @@ public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinit
     /** This check in an {@code eventually}: after a crash, a program has to print its line again. */
     public Check<?> after(Trigger trigger) {
         return new Check<>(
-                algorithm,
-                new CheckDefinition<C>(
-                        name(),
-                        definition.doc(),
-                        (run, shared) -> condition(run, shared).after(trigger)));
+                algorithm, new CheckDefinition<C>(name(), definition.doc(), (run, shared) -> condition(run, shared)
+                        .after(trigger)));
     }
 
     /** Creates the condition for a run. */

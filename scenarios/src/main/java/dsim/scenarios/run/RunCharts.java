@@ -84,6 +84,9 @@ final class RunCharts {
             }
         }
         for (FaultReport.Line fault : result.ledger().lines()) {
+            if (fault.entry().when().isPresent() && fault.armedAtNanos().isEmpty()) {
+                continue;
+            }
             String text = fault.entry().text();
             String kind = text.contains(" ") ? text.substring(0, text.indexOf(' ')) : text;
             double at = fault.armedAtNanos().orElse(fault.entry().at().toNanos()) / NANOS;

@@ -44,7 +44,11 @@ final class RunStory {
         this.text = new FaultText(result.scenario());
         for (FaultReport.Line line : result.ledger().lines()) {
             boolean isOfOneMessage = line.entry().fault().singleMessage().isPresent();
-            if (line.affected() > 0 || line.isIdle()) {
+            if (line.isIdle()
+                    && line.entry().when().isPresent()
+                    && line.armedAtNanos().isEmpty()) {
+                faults.merge(line.entry().at().toNanos(), text.of(line), RunStory::both);
+            } else if (line.affected() > 0 || line.isIdle()) {
                 (isOfOneMessage && !line.isIdle() ? line.firedAtNanos() : line.armedAtNanos())
                         .ifPresent(nanos -> faults.merge(nanos, text.of(line), RunStory::both));
             }

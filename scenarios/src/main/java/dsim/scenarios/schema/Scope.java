@@ -41,6 +41,7 @@ public final class Scope {
     private final Map<String, DeclaredGroup> groups = new LinkedHashMap<>();
     private final Set<Address> contacts = new HashSet<>();
     private boolean isComplete = true;
+    private boolean hasTrigger;
     private Optional<ImmutableList<Address>> all = Optional.empty();
     private Optional<Duration> end = Optional.empty();
 
@@ -148,6 +149,15 @@ public final class Scope {
     /** Whether the run stops before a time. */
     public boolean isAfterEnd(Duration time) {
         return end.isPresent() && time.compareTo(end.get()) > 0;
+    }
+
+    /** Whether the fault that is being read has a condition, so that the name {@code trigger} refers to a node. */
+    public boolean hasTrigger() {
+        return hasTrigger;
+    }
+
+    public void setHasTrigger(boolean hasTrigger) {
+        this.hasTrigger = hasTrigger;
     }
 
     /** Declares that there are invalid groups. Unknown names may belong to them and are not reported. */
