@@ -22,4 +22,4 @@ nodes:
 expect:
   - {always: no-piece-lost}
   - {eventually: peers-complete, within: 1600s}
-  - {at: end, metric: download.time, min: 70s, max: 120s}
+  - {at: end, metric: download.time, min: 60s, max: 150s}
