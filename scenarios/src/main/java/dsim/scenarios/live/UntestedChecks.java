@@ -6,6 +6,7 @@ import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /** Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested. */
@@ -18,7 +19,10 @@ public final class UntestedChecks {
         return excuse(result, check -> true, "");
     }
 
-    /** Excuses the checks that have seen nothing, if they may need something that only a simulation has. */
+    /**
+     * Excuses the checks that have seen nothing, if they may need something that only a simulation has. A run that ended before all
+     * nodes had started was simply too short.
+     */
     static RunResult excuseUnfed(RunResult result) {
         Scenario scenario = result.scenario();
         boolean hasIgnoredInput = !scenario.workload().isEmpty()
@@ -26,9 +30,16 @@ public final class UntestedChecks {
                 || scenario.chaos().isPresent();
         return excuse(
                 result,
-                check -> hasSeenNothing(result.verdicts().get(check))
+                check -> haveAllStarted(result)
+                        && hasSeenNothing(result.verdicts().get(check))
                         && (hasIgnoredInput || scenario.claims().get(check) instanceof ExpectationSpec.AtEnd),
                 "Test it with 'dsim run', since a live run has no workload, no faults and fewer metrics");
+    }
+
+    private static boolean haveAllStarted(RunResult result) {
+        return result.scenario().groups().stream()
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                .allMatch(start -> start.toNanos() <= result.virtualNanos());
     }
 
     private static boolean hasSeenNothing(Verdict verdict) {

@@ -63,6 +63,13 @@ class OrdinaryRunsIT {
     }
 
     @Test
+    void doesNotExcuseALiveRunThatEndsBeforeItsNodesStart() throws IOException {
+        dsim("live run --for 50ms", "nodes: {n: {run: raft, count: 2, start: 25s}},"
+                        + " workload: [{at: 29s, do: get, node: n1, key: a}], expect: [{linearizable: map}]")
+                .assertSays(5);
+    }
+
+    @Test
     void succeedsIfAFileHasNoArbitrage() throws IOException {
         Files.writeString(directory.resolve("quotes.csv"), "pair,price\nEURUSD,1.1\nGBPUSD,1.25\n");
 
