@@ -172,7 +172,7 @@ final class ExpectationTest {
         crash(eventually, 2);
 
         assertEquals(
-                "the run ended before the deadline",
+                "the run ended before the deadline, and the switch is off",
                 eventually.verdict(4 * SECOND).explanation());
         assertFalse(eventually.verdict(5 * SECOND).holds());
     }
@@ -187,7 +187,7 @@ final class ExpectationTest {
         crash(eventually, 10);
 
         assertTrue(eventually.verdict(12 * SECOND).holds());
-        assertEquals(1, eventually.verdict(12 * SECOND).evaluated());
+        assertTrue(eventually.verdict(12 * SECOND).isVacuous());
         assertFalse(eventually.verdict(14 * SECOND).holds());
     }
 

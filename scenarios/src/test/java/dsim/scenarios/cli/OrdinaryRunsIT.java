@@ -64,7 +64,7 @@ class OrdinaryRunsIT {
 
     @Test
     void doesNotExcuseALiveRunThatEndsBeforeItsNodesStart() throws IOException {
-        dsim("live run --for 50ms", "nodes: {n: {run: raft, count: 2, start: 25s}},"
+        dsim("live run --for 50ms", "nodes: {n: {run: raft, count: 2, start: {at: 25s}}},"
                         + " workload: [{at: 29s, do: get, node: n1, key: a}], expect: [{linearizable: map}]")
                 .assertSays(5);
     }

@@ -114,7 +114,7 @@ class ProgramFactsIT {
             expect: [{linearizable: register}]
             """).assertSays(5, "undecided");
 
-        lab.dsim("hunt s.yaml --seeds 1").assertSays(5, "1 open, 0 failed", "undecided");
+        lab.dsim("hunt s.yaml --seeds 1").assertSays(5, "1 vacuous, 0 failed", "undecided");
         lab.dsim("grade s.yaml . --seeds 1 --details").assertSays(5, "undecided");
     }
 

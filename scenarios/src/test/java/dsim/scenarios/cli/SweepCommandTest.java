@@ -62,8 +62,8 @@ class SweepCommandTest {
 
         shell.run("sweep", "own.yaml", "--vary", late + ",12s", "--seeds", "1..2")
                 .assertSays(5, "In 2 of 4 runs, a check is vacuous", "the run ended before the deadline");
-        shell.run("hunt", "own.yaml", "--set", late, "--seeds", "1..2").assertSays(5, "0 passed, 2 open");
-        shell.run("run", "own.yaml", "--set", late).assertSays(5, "1 of 1 check had too little to judge");
+        shell.run("hunt", "own.yaml", "--set", late, "--seeds", "1..2").assertSays(5, "0 passed, 2 vacuous");
+        shell.run("run", "own.yaml", "--set", late).assertSays(5, "Run until at least");
     }
 
     @Test
