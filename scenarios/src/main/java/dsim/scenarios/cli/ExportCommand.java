@@ -2,8 +2,11 @@ package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Range;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
 import dsim.document.GraphDiagram;
 import dsim.document.Numbers;
 import dsim.reports.graph.DiagramGraphs;
@@ -24,6 +27,7 @@ import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.diagram.TextExport;
 import dsim.scenarios.export.GraphMl;
 import dsim.scenarios.export.PacketCapture;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.schema.ValueTypes;
@@ -99,7 +103,7 @@ final class ExportCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "NODE",
             split = ",",
-            description = "Only these nodes and messages between them.")
+            description = "Only these nodes or groups, and the messages or links between them.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
@@ -143,11 +147,15 @@ final class ExportCommand implements Callable<Integer> {
             throw new UsageException("--from must not be later than --to");
         }
         Range<Long> time = Range.closed(first, last);
-        EventFilter filter = new EventFilter(time, ImmutableSet.copyOf(nodes), ImmutableSet.copyOf(types));
         NamedRun named =
                 NamedRun.of(console, new ScenarioSource(console), run, set.overrides(console, seed.text()), consent);
+        EventFilter filter = new EventFilter(
+                time, nodes.isEmpty() ? ImmutableSet.of() : selectedNodes(named.scenario()), ImmutableSet.copyOf(types));
         if (format.equals(OVERLAY)) {
             Graph<String, DefaultEdge> overlay = overlay(named);
+            overlay.removeAllVertices(overlay.vertexSet().stream()
+                    .filter(node -> !filter.hasNode(node))
+                    .toList());
             write(file, GraphMl.write(overlay));
             console.report("exported " + Numbers.counted(overlay.vertexSet().size(), "live node") + " and "
                     + Numbers.counted(overlay.edgeSet().size(), "link"));
@@ -200,23 +208,24 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private Graph<String, DefaultEdge> overlay(NamedRun named) throws IOException {
-        if (from.isPresent() || to.isPresent() || !nodes.isEmpty() || !types.isEmpty()) {
+        if (from.isPresent() || to.isPresent() || !types.isEmpty()) {
             throw new UsageException(
-                    "--format overlay writes the whole overlay at the end; for another time, use --set stop.at=TIME");
+                    "--format overlay writes the overlay at the end; for another time, use --set stop.at=TIME");
         }
         return execute(named, scenario -> {}, event -> {}).sections().stream()
                 .filter(GraphDiagram.class::isInstance)
                 .map(section -> DiagramGraphs.alive((GraphDiagram) section))
                 .findFirst()
                 .orElseThrow(() -> new UsageException(
-                        "'" + run + "' has no overlay; --format graphml writes who sent messages to which node"));
+                        "'" + run + "' has no overlay. Programs need a watch rule with 'link' for one; --format graphml"
+                                + " writes who sent messages to which node"));
     }
 
     private static long nanos(String option, String time) {
         return OptionValues.value(option, ValueTypes.DURATION, time).toNanos();
     }
 
-    /** Executes the run, and requires that it has the nodes and types to select. */
+    /** Executes the run, and requires that it has the types to select. */
     private RunResult execute(NamedRun named, Consumer<Scenario> before, TraceSink sink) throws IOException {
         Set<String> seen = new TreeSet<>();
         NamedRun.Execution execution = named.prepareAndRun(before, sink, event -> {
@@ -226,7 +235,6 @@ final class ExportCommand implements Callable<Integer> {
         });
         execution.divergence().ifPresent(stored -> console.report(stored.warning(run)));
         RunResult result = execution.result();
-        requireNodes(result);
         result.scenario().algorithms().forEach(algorithm -> seen.addAll(algorithm.messageTypes()));
         types.stream()
                 .filter(type -> seen.stream().noneMatch(type::equalsIgnoreCase))
@@ -238,13 +246,23 @@ final class ExportCommand implements Callable<Integer> {
         return result;
     }
 
-    private void requireNodes(RunResult result) {
-        ImmutableSet<String> known = result.scenario().groups().stream()
-                .flatMap(group -> group.addresses().stream())
-                .map(node -> node.host())
-                .collect(ImmutableSet.toImmutableSet());
-        nodes.stream().filter(node -> !known.contains(node)).findFirst().ifPresent(node -> {
-            throw new UsageException("--nodes " + node + ": the run has no such node, but " + String.join(", ", known));
-        });
+    /** The names of the nodes that {@code --nodes} selects, directly or by their group. */
+    private ImmutableSet<String> selectedNodes(Scenario scenario) {
+        SetMultimap<String, String> known = LinkedHashMultimap.create();
+        for (Group group : scenario.groups()) {
+            for (Address node : group.addresses()) {
+                known.put(group.name(), node.host());
+                known.put(node.host(), node.host());
+            }
+        }
+        ImmutableSet.Builder<String> selected = ImmutableSet.builder();
+        for (String name : nodes) {
+            if (!known.containsKey(name)) {
+                throw new UsageException("--nodes " + name + ": the run has no such node or group. "
+                        + Suggestions.hint(name, known.keySet()));
+            }
+            selected.addAll(known.get(name));
+        }
+        return selected.build();
     }
 }

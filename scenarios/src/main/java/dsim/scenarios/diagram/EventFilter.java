@@ -17,7 +17,11 @@ public record EventFilter(Range<Long> time, ImmutableSet<String> nodes, Immutabl
     public static final EventFilter ALL = new EventFilter(Range.all(), ImmutableSet.of(), ImmutableSet.of());
 
     public boolean selects(long atNanos, String node) {
-        return time.contains(atNanos) && (nodes.isEmpty() || nodes.contains(node));
+        return time.contains(atNanos) && hasNode(node);
+    }
+
+    public boolean hasNode(String node) {
+        return nodes.isEmpty() || nodes.contains(node);
     }
 
     public boolean selects(Object subject) {

@@ -74,7 +74,7 @@ public final class SpaceTimeRecorder implements TraceSink {
     final AppearanceRecorder appearances = new AppearanceRecorder();
 
     private Optional<Narrator> narrator = Optional.empty();
-    private final EventFilter filter;
+    final EventFilter filter;
 
     /** The period of which nothing is left out. */
     final Range<Long> inFull;

@@ -214,7 +214,9 @@ public final class TextExport {
                   <graph edgedefault="directed">
                 """, extent()));
         for (int node = 0; node < run.places.size(); node++) {
-            graph.append("    <node id=\"n" + node + "\">" + data("name", run.places.get(node)) + "</node>\n");
+            if (run.filter.hasNode(run.places.get(node))) {
+                graph.append("    <node id=\"n" + node + "\">" + data("name", run.places.get(node)) + "</node>\n");
+            }
         }
         edges.forEach((edge, counts) ->
                 graph.append("    <edge source=\"n" + edge.get(0) + "\" target=\"n" + edge.get(1)

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,6 +50,14 @@ class OverlayTest {
         JsonNode ofFile = json("measure powerlaw overlay.graphml --bootstrap 0");
         assertEquals(9, ofFile.get("n").asInt());
         assertEquals(ofRun, ofFile.get("alphaUsual").asDouble());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"overlay, peer, 9", "overlay, 'peer1,peer2', 2", "graphml, peer, 10", "graphml, 'seed,peer1', 4"})
+    void hasOnlyTheSelectedNodesAndGroups(String format, String selection, int nodes) {
+        String graph = dsim("export gossip-classroom --format " + format + " --nodes " + selection).out();
+
+        assertEquals(nodes, graph.lines().filter(line -> line.contains("<node ")).count(), graph);
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  *
  * @param isLive whether the name is that of a live recording
  */
-public record NamedRun(String name, boolean isLive, Runner runner) {
+public record NamedRun(String name, boolean isLive, Reading<Scenario> definition, Runner runner) {
 
     /**
      * An execution of the run.
@@ -30,6 +30,11 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
      * @param divergence the stored run, if the execution differs from it
      */
     public record Execution(RunResult result, Optional<Divergence> divergence) {}
+
+    /** Work that may find the record broken. */
+    interface Reading<T> {
+        T get() throws BrokenRecordException, IOException;
+    }
 
     /** Executes a run. */
     interface Runner {
@@ -55,6 +60,9 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
         return new NamedRun(
                 name,
                 isLive,
+                () -> isLive
+                        ? RecordingReplay.scenario(console, file)
+                        : RecordedRun.read(console, Path.of(name), consent).scenario(),
                 isLive ? (before, sinks) -> replay(console, file, before, sinks) : ofRecord(console, name, consent));
     }
 
@@ -64,7 +72,7 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
         if (scenario.hasPrograms() && !name.matches(".*\\.ya?ml")) {
             consent.require(name); // the user may take it for a record
         }
-        return new NamedRun(name, false, (before, sinks) -> {
+        return new NamedRun(name, false, () -> scenario, (before, sinks) -> {
             before.accept(scenario);
             return new Execution(ScenarioRun.of(scenario, sinks), Optional.empty());
         });
@@ -105,8 +113,17 @@ public record NamedRun(String name, boolean isLive, Runner runner) {
 
     /** As {@link #run}, for sinks that have to know the scenario before its first event. */
     public Execution prepareAndRun(Consumer<Scenario> before, TraceSink... sinks) throws IOException {
+        return usable(() -> runner.run(before, sinks));
+    }
+
+    /** Reads the scenario without running it. */
+    public Scenario scenario() throws IOException {
+        return usable(definition);
+    }
+
+    private <T> T usable(Reading<T> reading) throws IOException {
         try {
-            return runner.run(before, sinks);
+            return reading.get();
         } catch (BrokenRecordException e) {
             throw new UsageException("'" + name + "' cannot be used: " + e.getMessage());
         }
