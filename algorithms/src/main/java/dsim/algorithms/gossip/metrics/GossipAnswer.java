@@ -17,17 +17,12 @@ final class GossipAnswer {
     static String of(Function<String, Measurement> metric) {
         List<String> answer = new ArrayList<>();
         Measurement edges = metric.apply("overlay.edges");
-        edges.value()
-                .ifPresent(links -> answer.add("The overlay ends with " + Numbers.counted((long) links, "link")
-                        + " between "
-                        + Numbers.counted(
-                                edges.parts().getOrDefault("peers", 0.0).longValue(), "peer")
-                        + "."));
+        if (edges.value().isPresent()) {
+            answer.add(size(edges));
+        }
         Measurement fit = metric.apply("overlay.alpha");
         if (fit.samples() >= PEERS_FOR_ALPHA) {
-            fit.value()
-                    .ifPresent(alpha -> answer.add("The usual fit of its degrees gives α\u00a0=\u00a0"
-                            + Numbers.fixed(alpha, 2) + " ('measure alpha' tests for a power law)."));
+            answer.add(exponent(fit));
         }
         metric.apply("gossip.coverage")
                 .value()
@@ -46,5 +41,20 @@ final class GossipAnswer {
                 .ifPresent(seconds -> answer.add("The slowest detection of a crash by a neighbour takes "
                         + Numbers.fixed(seconds, 1) + "\u00a0s."));
         return String.join(" ", answer);
+    }
+
+    static String size(Measurement edges) {
+        return "The overlay ends with " + Numbers.counted((long) edges.value().orElse(0), "link") + " between "
+                + Numbers.counted(edges.samples(), "peer") + ".";
+    }
+
+    static String exponent(Measurement fit) {
+        if (fit.value().isEmpty()) {
+            return "There is no α, because a fit needs linked peers with different degrees.";
+        }
+        return "The usual fit of its degrees gives α\u00a0=\u00a0" + Numbers.fixed(fit.value().getAsDouble(), 2)
+                + (fit.samples() < PEERS_FOR_ALPHA
+                        ? ", which is unreliable with fewer than " + PEERS_FOR_ALPHA + " peers."
+                        : ", which alone does not show that they follow a power law.");
     }
 }

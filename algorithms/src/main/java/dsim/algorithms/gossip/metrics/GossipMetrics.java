@@ -37,24 +37,7 @@ public final class GossipMetrics {
                         "no-false-deaths",
                         "no live peer is declared dead; judges the peers with neighbours; vacuous without one",
                         run -> GossipChecks.noFalseDeaths())
-                .metric(OVERLAY.metric("overlay.edges", COUNT, "links between live peers at the end", Overlay::edges))
-                .metric(OVERLAY.metric(
-                        "overlay.degrees",
-                        COUNT,
-                        "number of peers by degree at the end; the value is the mean degree",
-                        Overlay::degreeDistribution))
-                .metric(OVERLAY.metric(
-                        "overlay.alpha",
-                        COUNT,
-                        "exponent of the degrees at the end by the usual fit; no evidence of a power law",
-                        Overlay::alpha))
-                .metric(OVERLAY.metric(
-                        "overlay.components",
-                        COUNT,
-                        "connected components of the overlay at the end",
-                        Overlay::components))
-                .metric(OVERLAY.metric(
-                        "overlay.diameter", COUNT, "diameter of the largest component at the end", Overlay::diameter))
+                .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
                 .metric(DELIVERIES.metric(
                         "gossip.coverage",
                         RATIO,

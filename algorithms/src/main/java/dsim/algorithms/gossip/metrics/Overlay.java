@@ -1,7 +1,6 @@
 package dsim.algorithms.gossip.metrics;
 
 import com.google.common.collect.ContiguousSet;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.actor.Address;
@@ -11,22 +10,12 @@ import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
 import dsim.algorithms.gossip.protocol.IntSet;
 import dsim.algorithms.gossip.protocol.PeerId;
-import dsim.check.Measurement;
 import dsim.document.GraphDiagram;
 import dsim.document.GraphDiagram.State;
-import dsim.reports.stats.PowerLawFit;
-import dsim.reports.stats.Scale;
-import dsim.reports.stats.Tally;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -34,11 +23,10 @@ import java.util.function.IntConsumer;
  * The graph of live peers. Two peers are linked if each has the other among its neighbours. Links to dead peers and one-sided
  * links do not count.
  */
-final class Overlay implements TraceSink {
+final class Overlay extends OverlayGraph {
 
     private final AddressNumbers numbers = new AddressNumbers();
     private final List<Peer> peers = new ArrayList<>();
-    private Optional<OverlayPaths> paths = Optional.empty();
     private long changes;
     private IntConsumer onDegree = number -> {};
 
@@ -150,7 +138,7 @@ final class Overlay implements TraceSink {
 
     private void change() {
         changes++;
-        paths = Optional.empty();
+        onGraphChanged();
     }
 
     /** Sets the listener that receives each peer whose degree or membership has changed. */
@@ -189,36 +177,17 @@ final class Overlay implements TraceSink {
         return number < 0 ? 0 : peers.get(number).degree;
     }
 
-    private int[] degrees() {
+    @Override
+    protected int[] degrees() {
         return peers.stream()
                 .filter(peer -> peer.hasJoined)
                 .mapToInt(peer -> peer.degree)
                 .toArray();
     }
 
-    Tally tally() {
-        return Tally.of(degrees());
-    }
-
-    /** The exponent by the usual fit; none if all degrees are equal. */
-    Measurement alpha() {
-        Tally tally = tally();
-        return PowerLawFit.usual(Scale.CONTINUOUS, tally)
-                .map(fit -> Measurement.of(
-                        tally.n(),
-                        fit.alpha(),
-                        ImmutableMap.of(
-                                "x-min", fit.xMin(),
-                                "tail", (double) fit.tail(),
-                                "discrete",
-                                        PowerLawFit.usual(Scale.DISCRETE, tally)
-                                                .orElseThrow()
-                                                .alpha())))
-                .orElse(Measurement.NONE);
-    }
-
     /** A view of all peers, also the dead ones and those of other processes. */
-    List<GraphDiagram.Node> nodes() {
+    @Override
+    protected List<GraphDiagram.Node> nodes() {
         return Lists.transform(ContiguousSet.closedOpen(0, peers.size()).asList(), this::node);
     }
 
@@ -233,57 +202,8 @@ final class Overlay implements TraceSink {
                 peer.state == State.DEAD ? peer.lastNeighbours : ImmutableIntArray.copyOf(linked));
     }
 
-    Measurement edges() {
-        IntSummaryStatistics degrees = Arrays.stream(degrees()).summaryStatistics();
-        return Measurement.of(
-                degrees.getCount(),
-                degrees.getSum() / 2.0,
-                degrees.getCount() == 0
-                        ? ImmutableMap.of()
-                        : ImmutableMap.of(
-                                "peers", (double) degrees.getCount(),
-                                "degree-min", (double) degrees.getMin(),
-                                "degree-mean", degrees.getAverage(),
-                                "degree-max", (double) degrees.getMax()));
-    }
-
-    /** Number of peers by degree, lowest degree first; the value is the mean degree. */
-    Measurement degreeDistribution() {
-        Map<Integer, Integer> count = new TreeMap<>();
-        Arrays.stream(degrees()).forEach(degree -> count.merge(degree, 1, Integer::sum));
-        ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
-        count.forEach((degree, number) -> parts.put(degree.toString(), (double) number));
-        return new Measurement(degrees().length, Arrays.stream(degrees()).average(), parts.buildOrThrow());
-    }
-
-    Measurement components() {
-        return Measurement.of(
-                paths().components(), paths().components(), ImmutableMap.of("largest", (double) paths().largest()));
-    }
-
-    /**
-     * Diameter of the largest component. Exact if its parts {@code least} and {@code most} agree, as they do in overlays of
-     * moderate size; otherwise there is no value.
-     */
-    Measurement diameter() {
-        OverlayPaths now = paths();
-        return now.largest() == 0
-                ? Measurement.NONE
-                : new Measurement(
-                        now.largest(),
-                        now.least() < now.most() ? OptionalDouble.empty() : OptionalDouble.of(now.least()),
-                        ImmutableMap.of("least", (double) now.least(), "most", (double) now.most()));
-    }
-
-    private OverlayPaths paths() {
-        if (paths.isEmpty()) {
-            paths = Optional.of(OverlayPaths.of(graph()));
-        }
-        return paths.get();
-    }
-
-    /** The neighbours of each live peer, both by their position among live peers. */
-    private int[][] graph() {
+    @Override
+    protected int[][] graph() {
         int[] positions = new int[peers.size()];
         int size = 0;
         for (int number = 0; number < positions.length; number++) {

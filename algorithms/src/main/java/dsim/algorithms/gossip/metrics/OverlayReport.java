@@ -7,16 +7,9 @@ import dsim.check.Measurement;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
-import dsim.document.GraphDiagram;
-import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
-import dsim.reports.stats.PowerLawFit;
-import dsim.reports.stats.Scale;
-import dsim.reports.stats.Tally;
 import dsim.trace.TraceEvent;
-import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /** The pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates receive the events. */
 record OverlayReport(Overlay overlay, Deliveries deliveries) implements ReportObserver {
@@ -32,42 +25,12 @@ record OverlayReport(Overlay overlay, Deliveries deliveries) implements ReportOb
     @Override
     public ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(new GraphDiagram("The overlay at the end", overlay.nodes()));
-        Tally degrees = overlay.tally();
-        if (degrees.indexOf(1) < degrees.distinct()) {
-            sections.add(degrees(degrees));
-        }
+        sections.addAll(overlay.pictures());
         Measurement coverage = deliveries.coverageOverTime();
         if (coverage.samples() > 0) {
             sections.add(coverage(coverage));
         }
         return sections.build();
-    }
-
-    private static Chart degrees(Tally tally) {
-        double[] degrees =
-                IntStream.range(0, tally.distinct()).mapToDouble(tally::value).toArray();
-        double[] shares = IntStream.range(0, tally.distinct())
-                .mapToDouble(i -> (double) tally.reaching(i) / tally.n())
-                .toArray();
-        Chart.Builder chart = Chart.titled(
-                        "overlay.degrees",
-                        "Degrees of the live peers",
-                        Axis.log("degree k"),
-                        Axis.log("share of peers ≥ k"))
-                .with(Series.points("overlay.degrees", degrees, shares));
-        PowerLawFit.usual(Scale.CONTINUOUS, tally).ifPresent(fit -> {
-            double[] ends = {fit.xMin(), degrees[degrees.length - 1]};
-            double[] fitted = Arrays.stream(ends)
-                    .map(k -> fit.law().survival(k) * fit.tail() / fit.n())
-                    .toArray();
-            chart.with(Series.line("usual fit, α = " + Numbers.fixed(fit.alpha(), 2), ends, fitted))
-                    .caption("The fit covers the " + Numbers.counted(fit.tail(), "peer") + " with degree "
-                            + Numbers.exact(fit.xMin())
-                            + " or more. Any degrees have such a fit: 'measure powerlaw' tests"
-                            + " whether they follow a power law.");
-        });
-        return chart.build();
     }
 
     private static Chart coverage(Measurement curve) {
