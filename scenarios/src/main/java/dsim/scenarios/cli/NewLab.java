@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
-/** Writes an example with programs that have a defect, and says how to find it. */
+/** Writes an example with programs and scenarios, and says what to do with it. */
 record NewLab(Console console, Path name) {
 
     static final ImmutableList<String> SCENARIOS = ImmutableList.of("lab.yaml", "chaos.yaml");
@@ -34,6 +34,15 @@ record NewLab(Console console, Path name) {
         console.out()
                 .println("  "
                         + console.call().with("hunt", name.resolve("chaos.yaml").toString()));
+        return ExitCode.OK;
+    }
+
+    /** Prints the commands that measure an overlay, and returns the exit code. */
+    int inviteToMeasure() {
+        String lab = name.resolve("lab.yaml").toString();
+        console.out().println(name + ": created. Draw its overlay, then measure it at several sizes:");
+        console.out().println("  " + console.call().with("run", lab, "--html", "overlay.html"));
+        console.out().println("  " + console.call().with("sweep", lab, "--vary", "nodes.p.count=10,20,40", "--seeds", "1..3"));
         return ExitCode.OK;
     }
 }

@@ -8,6 +8,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.yaml.Suggestions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,12 +21,16 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class NewPythonCommand implements Callable<Integer> {
 
+    /** This example is for measuring, and has no defect to hunt. */
+    private static final String GOSSIP = "gossip";
+
     private static final ImmutableListMultimap<String, String> PROGRAMS =
             ImmutableListMultimap.<String, String>builder()
                     .putAll("bully", "gcd.py", "bully.py")
                     .putAll("berkeley", "master.py", "slave.py")
                     .put("subscriber", "subscriber.py")
                     .put("mutex", "mutex.py")
+                    .putAll(GOSSIP, "seed.py", "peer.py", "config.txt")
                     .putAll("store", "replica.py", "client.py")
                     .build();
 
@@ -38,7 +43,7 @@ final class NewPythonCommand implements Callable<Integer> {
             names = "--example",
             paramLabel = "LAB",
             description = {
-                "bully, berkeley, subscriber, mutex or store (default: bully).",
+                "bully, berkeley, subscriber, mutex, store or gossip (default: bully).",
                 "For teachers: assignment-bully, assignment-gcd, assignment-forex or assignment-bitcoin."
             })
     private String example = "bully";
@@ -58,7 +63,8 @@ final class NewPythonCommand implements Callable<Integer> {
                     + Suggestions.hint(example, Sets.union(PROGRAMS.keySet(), Assignment.NAMED.keySet())));
         }
         NewLab lab = new NewLab(console, name);
-        lab.write(Iterables.concat(PROGRAMS.get(example), NewLab.SCENARIOS), file -> "python/" + example + "/" + file);
-        return lab.invite();
+        List<String> scenarios = example.equals(GOSSIP) ? List.of("lab.yaml") : NewLab.SCENARIOS;
+        lab.write(Iterables.concat(PROGRAMS.get(example), scenarios), file -> "python/" + example + "/" + file);
+        return example.equals(GOSSIP) ? lab.inviteToMeasure() : lab.invite();
     }
 }

@@ -1,6 +1,5 @@
 package dsim.scenarios.program;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +22,6 @@ import java.util.stream.Stream;
  * their words and numbers, so {@code (20, 1234567)} is {@code 20/1234567}. Dead and paused nodes neither lead nor follow.
  */
 final class Leaders implements RoleTracker {
-
-    private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9]+");
 
     /** A reason why the nodes do not agree. */
     record Objection(Address node, String text) {}
@@ -107,9 +103,9 @@ final class Leaders implements RoleTracker {
 
     private void observe(Address node, Object observation) {
         if (observation instanceof ProgramObservation.HasId has) {
-            ids.put(node, normalized(has.id()));
+            ids.put(node, Identities.normalized(has.id()));
         } else if (observation instanceof ProgramObservation.KnowsLeader knows) {
-            accept(node, normalized(knows.leader()));
+            accept(node, Identities.normalized(knows.leader()));
         } else if (observation instanceof ProgramObservation.Exited exit) {
             if (exit.status() != 0) {
                 onDown(node);
@@ -145,17 +141,8 @@ final class Leaders implements RoleTracker {
         return leader.equals(WatchRule.SELF) || names(leader, node);
     }
 
-    private static String normalized(String id) {
-        String words = PUNCTUATION
-                .matcher(Ascii.toLowerCase(id))
-                .replaceAll(" ")
-                .trim()
-                .replace(' ', '/');
-        return words.isEmpty() ? WatchRule.NONE : words;
-    }
-
     private boolean names(String id, Address node) {
-        return id.equals(ids.get(node)) || id.equals(normalized(node.host()));
+        return id.equals(ids.get(node)) || id.equals(Identities.normalized(node.host()));
     }
 
     @Override

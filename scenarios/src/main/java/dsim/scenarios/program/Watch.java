@@ -121,6 +121,8 @@ public final class Watch {
         String op = details.getOrDefault(WatchRule.Key.OP, "");
         return switch (fact) {
             case ID -> Optional.of(new ProgramObservation.HasId(value));
+            case LINK -> Optional.of(new ProgramObservation.Linked(value));
+            case UNLINK -> Optional.of(new ProgramObservation.Unlinked(value));
             case SHOW -> Optional.of(new ProgramObservation.Shows(value));
             case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
             case TERM -> Optional.of(new Property.Elected(value, line));

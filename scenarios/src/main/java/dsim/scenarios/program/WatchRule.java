@@ -72,6 +72,8 @@ public record WatchRule(
         BEGIN("the operation that begins: put, get or cas"),
         END("an operation ends; the value that a get has read, or none; for a cas, true or false"),
         FAIL("true: an operation ends, and certainly had no effect"),
+        UNLINK("a node that is no longer a neighbour"),
+        LINK("a neighbour in the overlay: its name, identity, address or port, such as $1 or $receiver"),
         SHOW("the label of the node in the player, such as 'term $1'"),
         KEY("what a decision, a state or an operation is about", DECIDE, STATE, BEGIN),
         EXPECTED("the value that a cas expects, or none", BEGIN),
@@ -211,6 +213,7 @@ public record WatchRule(
                 kinds.add(key + " " + value.text());
             } else if (key.isFact()
                     && key != Key.SHOW
+                    && key != Key.UNLINK
                     && key != Key.FAIL
                     && !(key == Key.LEADER && value.text().equals(NONE))) {
                 kinds.add(key.toString());

@@ -6,6 +6,7 @@ import dsim.algorithm.MetricDefinition;
 import dsim.check.Verdict;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.ProgramOverlay;
 import java.util.List;
 
 /** Finds limitations of a result, such as checks that were never evaluated. */
@@ -23,7 +24,10 @@ final class Warnings {
         for (MetricDefinition measure : scenario.measures()) {
             Measured measured = metrics.get(measure.name());
             if (measured != null && measured.samples() == 0) {
-                warnings.add("'" + measure.name() + "' has no samples");
+                warnings.add("'" + measure.name() + "' has no samples"
+                        + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
+                                ? ": programs need a watch rule with 'link' for it"
+                                : ""));
             }
         }
         for (Group group : scenario.groups()) {

@@ -220,7 +220,7 @@ class ExportCommandTest {
             value = {
                 "--format dot          | expected one of shiviz, perfetto, pcapng, mermaid, graphml",
                 "--format pcapng       | name a file with --out",
-                "--format mermaid --nodes q9 | --nodes q9: the run has no such node, but p1, p2",
+                "--format mermaid --nodes q9 | --nodes q9: the run has no such node or group",
                 "--format shiviz --types Electoin | --types Electoin: the run has no such type. Did you mean 'Election'?",
                 "--format pcapng --out f --types Foo | --types Foo: the run has no such type. Available: ",
                 "--format mermaid --from soon | --from soon: expected a duration",

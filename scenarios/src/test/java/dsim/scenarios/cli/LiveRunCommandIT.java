@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class LiveRunCommandIT {
 
@@ -46,6 +49,19 @@ class LiveRunCommandIT {
         Shell.in(directory)
                 .run("live", "run", "one.yaml")
                 .assertSays(ExitCode.OK, "p is the new coordinator", "ended time over");
+    }
+
+    @Test
+    void doesNotCountTheRequestsThatItNeverSends() throws IOException {
+        Files.writeString(
+                directory.resolve("one.yaml"),
+                "stop: {at: 2ms}\nnodes: {p: {run: bully}}\nworkload: [{at: 1ms, do: elect, node: p}]");
+
+        JsonNode result = JsonMapper.shared()
+                .readTree(Shell.in(directory).run("live", "run", "one.yaml", "--json").out());
+
+        assertEquals(0, result.required("metrics").path("requests.unanswered").asInt(0));
+        assertFalse(result.has("requestsNotDone"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +36,10 @@ final class PortTable {
     /** Where an address has led last. Packets for a crashed node still travel its links. */
     private final Map<Destination, Host> routes = new LinkedHashMap<>();
 
+    /** The nodes that have ever bound each port, the latest first. */
+    private final ListMultimap<Integer, Host> users =
+            MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
+
     /** A random port that is not bound; empty if there is none. */
     OptionalInt free(Transport.Kind kind, Rng random) {
         int first = random.below(EPHEMERAL);
@@ -51,11 +56,18 @@ final class PortTable {
             return false;
         }
         others.add(0, binding);
+        users.remove(binding.local.port(), binding.host);
+        users.get(binding.local.port()).add(0, binding.host);
         if (binding.reuse != Host.Reuse.IMPLICIT) {
             Address address = binding.isWildcard() ? Address.of(Ipv4.LOOPBACK, binding.local.port()) : binding.local;
             routes.put(new Destination(binding.kind, address), binding.host);
         }
         return true;
+    }
+
+    /** The candidate that has bound a port last, even if it has closed the socket since. */
+    Optional<Host> lastUser(int port, Predicate<Host> isCandidate) {
+        return users.get(port).stream().filter(isCandidate).findFirst();
     }
 
     void remove(Binding binding) {

@@ -7,6 +7,7 @@ import dsim.document.Numbers;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.Template;
 import dsim.scenarios.program.Watch;
+import dsim.scenarios.program.WatchRule;
 import dsim.sim.socket.Machine;
 import java.util.HashSet;
 import java.util.Set;
@@ -38,7 +39,18 @@ final class ProgramOutput {
     }
 
     private void onFact(Observation fact) {
-        machine.emit(fact);
+        if (fact instanceof ProgramObservation.Linked link) {
+            run.links().link(node, machine, link.node());
+        } else if (fact instanceof ProgramObservation.Unlinked link) {
+            if (!run.links().unlink(node, machine, link.node())) {
+                run.warn(node, LinkReports.warning(WatchRule.Key.UNLINK, link.node()));
+            }
+        } else {
+            machine.emit(fact);
+        }
+        if (fact instanceof ProgramObservation.HasId has) {
+            run.links().onIdentity(node, has.id());
+        }
         if ((fact instanceof Property.Delivered || fact instanceof Property.DeliveredBy)
                 && !deliveries.add(fact.toString())) {
             run.warn(
@@ -48,7 +60,12 @@ final class ProgramOutput {
     }
 
     void onStart() {
+        run.links().onStart(node);
         watch.onStart(node.number());
+    }
+
+    void onEndOfRun() {
+        run.links().onEndOfRun(node, machine).ifPresent(value -> run.warn(node, LinkReports.warning(WatchRule.Key.LINK, value)));
     }
 
     /**

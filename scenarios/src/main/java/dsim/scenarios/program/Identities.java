@@ -1,0 +1,22 @@
+package dsim.scenarios.program;
+
+import com.google.common.base.Ascii;
+import java.util.regex.Pattern;
+
+/** The identities that programs print for their nodes. */
+public final class Identities {
+
+    private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9]+");
+
+    private Identities() {}
+
+    /** Keeps only the words and numbers of an identity, so that {@code (20, 1234567)} equals {@code 20/1234567}. */
+    public static String normalized(String id) {
+        String words = PUNCTUATION
+                .matcher(Ascii.toLowerCase(id))
+                .replaceAll(" ")
+                .trim()
+                .replace(' ', '/');
+        return words.isEmpty() ? WatchRule.NONE : words;
+    }
+}

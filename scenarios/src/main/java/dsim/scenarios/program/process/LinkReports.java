@@ -1,0 +1,123 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.primitives.Ints;
+import dsim.scenarios.program.Identities;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.WatchRule;
+import dsim.sim.socket.Host;
+import dsim.sim.socket.Machine;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the nodes that the values of {@code link} and {@code unlink} name, for all processes of a run. A value may be the name,
+ * identity, address, port or number of a node.
+ */
+final class LinkReports {
+
+    /** A host or a port, in a value such as {@code localhost/127.0.0.1:6001} or {@code ('127.0.0.1', 6001)}. */
+    private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
+
+    private static final int QUOTED = 60;
+
+    private final List<ProgramNode> programs;
+    private final Map<String, String> nodesByIdentity = new HashMap<>();
+
+    /** The links that each process has reported. A rule for messages repeats them often, but the trace needs each only once. */
+    private final SetMultimap<String, String> reported = LinkedHashMultimap.create();
+
+    /** The values of each process that name no node yet: a neighbour may bind its port or print its identity later. */
+    private final SetMultimap<String, String> unknown = LinkedHashMultimap.create();
+
+    LinkReports(List<ProgramNode> programs) {
+        this.programs = programs;
+    }
+
+    void onStart(ProgramNode node) {
+        reported.removeAll(node.name());
+        unknown.removeAll(node.name());
+    }
+
+    void onIdentity(ProgramNode node, String identity) {
+        nodesByIdentity.put(Identities.normalized(identity), node.name());
+    }
+
+    void link(ProgramNode node, Machine machine, String value) {
+        Optional<String> other = find(node, machine.host(), value);
+        if (other.isEmpty()) {
+            unknown.put(node.name(), value);
+        } else if (!other.get().equals(node.name()) && reported.put(node.name(), other.get())) {
+            machine.emit(new ProgramObservation.Linked(other.get()));
+        }
+    }
+
+    /** Removes a link, whichever end has reported it. Returns whether the value was understood. */
+    boolean unlink(ProgramNode node, Machine machine, String value) {
+        boolean wasUnknown = unknown.remove(node.name(), value);
+        Optional<String> other = find(node, machine.host(), value);
+        other.ifPresent(name -> {
+            forget(node.name(), name, machine.host());
+            forget(name, node.name(), machine.host());
+            machine.emit(new ProgramObservation.Unlinked(name));
+        });
+        return wasUnknown || other.isPresent();
+    }
+
+    private void forget(String reporter, String neighbour, Host host) {
+        reported.remove(reporter, neighbour);
+        programs.stream().filter(node -> node.name().equals(reporter)).forEach(node -> unknown.get(reporter)
+                .removeIf(value -> find(node, host, value).equals(Optional.of(neighbour))));
+    }
+
+    /** Reports the links whose other end has become known, and returns the first value that still names no node. */
+    Optional<String> onEndOfRun(ProgramNode node, Machine machine) {
+        unknown.removeAll(node.name()).forEach(value -> link(node, machine, value));
+        return unknown.get(node.name()).stream().findFirst();
+    }
+
+    static String warning(WatchRule.Key key, String value) {
+        return "'" + key + ": " + Ascii.truncate(value, QUOTED, "...")
+                + "' was ignored, because it is not the name, id, address or port of one node";
+    }
+
+    private Optional<String> find(ProgramNode reporter, Host host, String value) {
+        List<String> words = WORD.matcher(value).results().map(MatchResult::group).toList();
+        String word = words.size() == 1 ? words.get(0) : value;
+        return Optional.of(word)
+                .filter(host::isNode)
+                .or(() -> Optional.ofNullable(nodesByIdentity.get(Identities.normalized(value))))
+                .or(() -> byAddress(host, words))
+                .or(() -> byNumber(reporter, word));
+    }
+
+    /** Reads a host, a port, or both. Java prints a host twice, by name and by address. */
+    private static Optional<String> byAddress(Host host, List<String> words) {
+        Integer port = Ints.tryParse(Iterables.getLast(words, ""));
+        List<Optional<String>> ips = words.subList(0, words.size() - (port == null ? 0 : 1)).stream()
+                .map(host::resolve)
+                .distinct()
+                .toList();
+        if (ips.size() > 1) {
+            return Optional.empty();
+        }
+        return Iterables.getOnlyElement(ips, host.resolve("localhost"))
+                .flatMap(ip -> port == null ? host.nodeAt(ip) : host.nodeAt(ip, port));
+    }
+
+    /** Without a rule for {@code id}, the number in a node's name is its identity within its group. */
+    private Optional<String> byNumber(ProgramNode reporter, String number) {
+        return programs.stream()
+                .filter(node -> node.group().equals(reporter.group()) && !node.config().has(WatchRule.Key.ID))
+                .filter(node -> String.valueOf(node.number()).equals(number))
+                .map(ProgramNode::name)
+                .findFirst();
+    }
+}
