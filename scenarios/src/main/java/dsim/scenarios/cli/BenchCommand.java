@@ -133,7 +133,8 @@ final class BenchCommand implements Callable<Integer> {
             say(row("workload", "N", "engine", "time", "ratio", "", "gc", "kernel"));
         }
         for (Workload workload : Workload.values()) {
-            if (chosen.contains(workload.word())) {
+            if (chosen.contains(workload.word())
+                    || workload == Workload.STREAM_UNENCODED && chosen.contains(Workload.STREAM.word())) {
                 for (int size : sizes(workload)) {
                     Bench.Result result = bench.measure(workload, size);
                     result.samples().keySet().forEach(engine -> say(row(result, engine)));
