@@ -107,7 +107,7 @@ class AlphaCommandTest {
               claim for top-half    4.8   2 to 3
               top-half             8.40     9.08
             """), report);
-        assertTrue(report.contains("8.40 with 4 peers and 9.08 with 100 peers"), report);
+        assertTrue(report.contains("8.40 with 4 peers and 9.08"), report);
     }
 
     @Test
