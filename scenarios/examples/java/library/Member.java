@@ -18,7 +18,7 @@ public class Member {
         while (true) {
             Thread.sleep(100 + random.nextInt(400));
             String operation = "#" + Integer.toString(random.nextInt(1 << 30), 36);
-            String key = "k" + random.nextInt(5);
+            String key = "k" + random.nextInt(Integer.getInteger("keys", 5));
             try {
                 if (random.nextBoolean()) {
                     System.out.println(operation + " put " + key + " " + operation);

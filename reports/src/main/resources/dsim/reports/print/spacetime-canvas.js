@@ -8,7 +8,7 @@ function line(pen, x1, y1, x2, y2) {
 /** Draws a view with a pen: the context of a canvas, or an SvgPen. */
 function draw(view, pen, colour) {
   const {run, selected, width, left, position, toX, toY, height, countArrows} = view;
-  const labels = createLabels(pen, colour.paper);
+  const labels = createLabels(pen, colour.paper, width);
   const frame = framePainter(view, pen, colour, labels), events = eventPainter(view, pen, colour, labels);
   pen.lineJoin = 'round';
   pen.font = FONT;

@@ -11,19 +11,21 @@ function measure(text) {
   return textWidths.get(text);
 }
 
-/** The texts of one drawing. They do not overlap: the first one at a place wins. */
-function createLabels(pen, paper) {
+/** The texts of one drawing. They do not overlap: the first one at a place wins. A text at the right edge moves left. */
+function createLabels(pen, paper, width) {
   const labels = [], waiting = [];
 
   /** Reserves the place of a text, unless another text is there, for write. */
   function label(text, x, y, align = 'left') {
     const wide = measure(text);
-    const start = align === 'center' ? x - wide / 2 : align === 'right' ? x - wide : x;
+    const wanted = align === 'center' ? x - wide / 2 : align === 'right' ? x - wide : x;
+    if (wanted > width + 10) return false; // it belongs to something out of sight
+    const start = Math.min(wanted, width - wide - 2);
     if (labels.some(other => start < other[0] + other[2] + 4 && other[0] < start + wide + 4 && Math.abs(other[1] - y) < 13)) {
       return false;
     }
     labels.push([start, y, wide, text]);
-    waiting.push([text, x, y, align, pen.fillStyle]);
+    waiting.push([text, x + start - wanted, y, align, pen.fillStyle]);
     return true;
   }
 

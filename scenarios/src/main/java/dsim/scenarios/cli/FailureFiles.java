@@ -15,6 +15,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.hunt.EventColumns;
 import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.hunt.FailureReport;
 import dsim.scenarios.hunt.Shrinker;
@@ -128,9 +129,11 @@ final class FailureFiles {
                     : reporting(() -> Shrinker.passingNeighbour(failing))
                             .flatMap(Function.identity())
                             .map(passing -> write(name + "-passes.yaml", passing.text()));
-            return reporting(this::page)
+            EventColumns events = new EventColumns(failing.result(), failing.failure());
+            return reporting(() -> page(events))
                     .map(page -> write(name + ".html", page))
-                    .flatMap(page -> reporting(() -> FailureReport.sections(failing, file.toString(), neighbour)));
+                    .flatMap(page -> reporting(
+                            () -> FailureReport.sections(failing, file.toString(), neighbour, events.lines())));
         }
 
         private <T> Optional<T> reporting(Supplier<T> stage) {
@@ -142,10 +145,10 @@ final class FailureFiles {
             return path;
         }
 
-        /** The HTML report of the scenario that has been written. */
-        private String page() {
+        /** The HTML report of the scenario that has been written. Its run also fills the table of events. */
+        private String page(EventColumns events) {
             ParseResult reading = new ScenarioSource(console).read(file.toString(), Overrides.none());
-            Document page = DrawnRun.of(reading.orThrow())
+            Document page = DrawnRun.of(reading.orThrow(), events)
                     .report()
                     .next(console.call().with("run", file.toString()))
                     .document();

@@ -122,8 +122,12 @@ final class HuntCommand implements Callable<Integer> {
                 "hunt-" + scenario.name() + "-" + first.seed(),
                 Shrinker.found(draft, first, "hunt"),
                 result.failures().values().asList().get(0)));
+        Optional<Shrinker.Failing> repeated = failing.flatMap(first -> stages.call(
+                        () -> "repeating seed " + first.seed(), () -> Shrinker.repeated(draft, first, "hunt")))
+                .flatMap(Function.identity());
         Optional<String> difference = stages.call(
-                        () -> "repeating seeds", () -> Repetition.difference(seedSearch, interruption))
+                        () -> "repeating seeds",
+                        () -> Repetition.difference(seedSearch, repeated.map(Shrinker.Failing::result), interruption))
                 .flatMap(Function.identity());
         boolean isClean = failing.isEmpty() && !interruption.isWanted();
         Optional<String> miss = isClean
@@ -131,7 +135,9 @@ final class HuntCommand implements Callable<Integer> {
                         .flatMap(Function.identity())
                 : Optional.empty();
         FailureFiles.Written written = found.filter(any -> difference.isEmpty())
-                .map(kept -> kept.shrink(() -> Shrinker.explicit(draft, failing.orElseThrow(), "hunt"), interruption))
+                .map(kept -> kept.shrink(
+                        () -> repeated.orElseGet(() -> Shrinker.explicit(draft, failing.orElseThrow(), "hunt")),
+                        interruption))
                 .or(() -> result.firstOpen()
                         .filter(seed -> isClean)
                         .map(seed -> writeOpen(draft, seedSearch.scenarioOf(seed))))

@@ -26,6 +26,7 @@ final class NewJavaCommand implements Callable<Integer> {
     private static final ImmutableList<String> LIBRARY_FILES = ImmutableList.of(
             "pom.xml",
             "restart.yaml",
+            "isolate.yaml",
             "src/main/java/app/Member.java",
             "src/main/resources/members.xml",
             "src/test/java/app/MapTest.java");

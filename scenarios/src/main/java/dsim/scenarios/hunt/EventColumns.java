@@ -1,12 +1,13 @@
 package dsim.scenarios.hunt;
 
-import com.google.common.base.Ascii;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.check.Verdict;
+import dsim.document.Numbers;
 import dsim.reports.print.PlainText;
-import dsim.scenarios.hunt.QuotedOperations.Row;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
@@ -14,6 +15,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;
 import dsim.trace.MessagesInFlight;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
@@ -34,14 +36,15 @@ import java.util.stream.Stream;
 
 /**
  * The events that led to a failure: a line for each, a column for each node. Of events that repeat, such as heartbeats, only those
- * next to the last change are shown, so that the rare ones have room. What the failure quotes is always shown, in lines of its own.
+ * next to the last change are shown, so that the rare ones have room. Messages of programs without a known type are only counted.
  */
-final class EventColumns implements TraceSink {
+public final class EventColumns implements TraceSink {
 
     private static final int LINES_MAX = 24;
     private static final int NODES_MAX = 5;
     private static final int TIME = 9;
     private static final String CLIENT = "client";
+    private static final String UNNAMED = "Data";
 
     /** The width of a report's listing. */
     private static final int WIDTH = PlainText.WIDTH - 2;
@@ -111,44 +114,44 @@ final class EventColumns implements TraceSink {
 
     private final Set<Long> arrived = new HashSet<>();
 
+    /** When the first fault had an effect. */
     private final long disturbedAt;
+
+    /** When the explanation of the check changed last. */
     private final long changedAt;
+
+    private final ImmutableSet<Address> involved;
+
+    /** The events of messages of the type {@code Data}, whose bytes tell a reader nothing. */
+    private final Multiset<TraceEvent.Kind> unnamed = HashMultiset.create();
+
     private final Failure failure;
 
-    /**
-     * Creates an empty table.
-     *
-     * @param disturbedAt when the first fault had an effect
-     * @param changedAt when the explanation of the check changed last
-     */
-    private EventColumns(long disturbedAt, long changedAt, Failure failure) {
-        this.disturbedAt = disturbedAt;
-        this.changedAt = changedAt;
+    /** Creates an empty table, which has to receive the events of a repetition of the failed run. */
+    public EventColumns(RunResult result, Failure failure) {
         this.failure = failure;
-    }
-
-    /** The events of a run that fails. */
-    static ImmutableList<String> of(RunResult result, Failure failure) {
         List<Verdict> verdicts = result.verdicts().stream()
                 .filter(verdict -> verdict.name().equals(failure.check()))
                 .toList();
-        long changedAt = verdicts.stream()
+        this.changedAt = verdicts.stream()
                 .flatMap(verdict -> verdict.cause().stream())
                 .mapToLong(TraceEvent::timeNanos)
                 .max()
                 .orElse(failure.atNanos());
-        long disturbedAt = result.ledger().lines().stream()
+        this.disturbedAt = result.ledger().lines().stream()
                 .flatMapToLong(line -> line.firedAtNanos().stream())
                 .min()
                 .orElse(0);
-        EventColumns columns = new EventColumns(disturbedAt, changedAt, failure);
-        QuotedOperations quoted = new QuotedOperations(failure, verdicts);
-        ScenarioRun.of(result.scenario(), columns, quoted);
-        return columns.lines(
-                quoted.rows(result.ledger()),
-                verdicts.stream()
-                        .flatMap(verdict -> Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()))
-                        .collect(ImmutableSet.toImmutableSet()));
+        this.involved = verdicts.stream()
+                .flatMap(verdict -> Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()))
+                .collect(ImmutableSet.toImmutableSet());
+    }
+
+    /** Repeats a run that fails, and returns its events. */
+    static ImmutableList<String> of(RunResult result, Failure failure) {
+        EventColumns columns = new EventColumns(result, failure);
+        ScenarioRun.of(result.scenario(), columns);
+        return columns.lines();
     }
 
     @Override
@@ -158,6 +161,11 @@ final class EventColumns implements TraceSink {
             return;
         }
         String type = MessageTypes.nameOf(event.subject());
+        if (event.subject() instanceof Payload && type.equals(UNNAMED)) {
+            unnamed.add(event.kind());
+            inputs.remove(event.node());
+            return;
+        }
         switch (event.kind()) {
             case SEND -> add(event, message, ">", type, true);
             case DUPLICATE -> duplicated.add(event.message());
@@ -205,7 +213,7 @@ final class EventColumns implements TraceSink {
     }
 
     /** The most important events, in the order in which they happened. */
-    private ImmutableList<Line> chosen(ImmutableList<Address> nodes, int most) {
+    private ImmutableList<Line> chosen(ImmutableList<Address> nodes) {
         List<Ranked> ranked = new ArrayList<>();
         lines.forEach((kind, same) -> {
             if (nodes.contains(kind.node())) {
@@ -224,7 +232,7 @@ final class EventColumns implements TraceSink {
                 .map(Ranked::line)
                 .flatMap(line -> Stream.concat(Stream.of(line), line.cause().stream()))
                 .distinct()
-                .limit(most)
+                .limit(LINES_MAX)
                 .sorted(Comparator.comparingLong(Line::index))
                 .collect(ImmutableList.toImmutableList());
     }
@@ -235,7 +243,7 @@ final class EventColumns implements TraceSink {
     }
 
     /** Those that the failure involves, then those where something happened last. A checker that names nodes gets only these. */
-    private ImmutableList<Address> nodes(Set<Address> involved) {
+    private ImmutableList<Address> nodes() {
         Map<Address, Long> last = new LinkedHashMap<>();
         lines.forEach((kind, same) ->
                 last.merge(kind.node(), same.get(same.size() - 1).index(), Math::max));
@@ -249,8 +257,9 @@ final class EventColumns implements TraceSink {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    private ImmutableList<String> lines(List<Row> quoted, Set<Address> involved) {
-        ImmutableList<Address> nodes = nodes(involved);
+    /** The table as text. */
+    public ImmutableList<String> lines() {
+        ImmutableList<Address> nodes = nodes();
         int width = (WIDTH - TIME) / Math.max(1, nodes.size()) - 1;
         ImmutableList.Builder<String> text = ImmutableList.builder();
         text.add(" ".repeat(TIME)
@@ -258,22 +267,20 @@ final class EventColumns implements TraceSink {
                         .map(node -> " " + PlainText.padded(node.host(), width))
                         .collect(Collectors.joining())
                         .stripTrailing());
-        ImmutableList<Line> chosen = chosen(nodes, quoted.isEmpty() ? LINES_MAX : LINES_MAX / 2);
-        List<Row> rows = new ArrayList<>();
+        ImmutableList<Line> chosen = chosen(nodes);
         for (int i = 0; i < chosen.size(); ) {
             Line line = chosen.get(i);
             SortedSet<Integer> columns = new TreeSet<>();
             for (; i < chosen.size() && (columns.isEmpty() || chosen.get(i).isLike(line)); i++) {
                 columns.add(nodes.indexOf(chosen.get(i).kind().node()));
             }
-            rows.add(new Row(line.atNanos(), row(line, columns, width)));
+            text.add(row(line, columns, width));
         }
-        quoted.forEach(row ->
-                rows.add(new Row(row.atNanos(), Ascii.truncate(time(row.atNanos()) + " * " + row.text(), WIDTH, "…"))));
-        rows.stream()
-                .sorted(Comparator.comparingLong(Row::atNanos))
-                .map(Row::text)
-                .forEach(text::add);
+        if (!unnamed.isEmpty()) {
+            text.add("Messages of the type " + UNNAMED + ": " + Numbers.grouped(unnamed.count(TraceEvent.Kind.SEND))
+                    + " sent, " + Numbers.grouped(unnamed.count(TraceEvent.Kind.DELIVER)) + " received, "
+                    + Numbers.grouped(unnamed.count(TraceEvent.Kind.DROP)) + " lost");
+        }
         return text.build();
     }
 

@@ -10,6 +10,7 @@ import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
 import java.util.Optional;
@@ -57,9 +58,15 @@ public final class FailureReport {
      * @param neighbour the file with the scenario that passes without the last fault
      */
     public static ImmutableList<Section> sections(Shrinker.Failing smallest, String file, Optional<String> neighbour) {
+        return sections(smallest, file, neighbour, EventColumns.of(smallest.result(), smallest.failure()));
+    }
+
+    /** The same sections without another run, for a caller that has the {@linkplain EventColumns#lines events} already. */
+    public static ImmutableList<Section> sections(
+            Shrinker.Failing smallest, String file, Optional<String> neighbour, ImmutableList<String> events) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
-        sections.add(facts(failure));
+        sections.add(facts(failure)).addAll(FailureStory.in(smallest.result()));
         ImmutableList<String> variations = Variations.explained(smallest);
         if (!variations.isEmpty()) {
             Section varying = new Paragraphs("variations", "What varies in the failing scenario", variations);
@@ -78,7 +85,7 @@ public final class FailureReport {
                 "events",
                 (Checker.isNamed(failure.check()) ? "Some events of the run" : "Events that led to the failure")
                         + " (> sends, < receives, x> lost)",
-                EventColumns.of(smallest.result(), failure)));
+                events));
         ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()
                 .flatMap(algorithm -> algorithm.assumptions().stream().map(each -> algorithm + " assumes: " + each))
                 .collect(ImmutableList.toImmutableList());
@@ -93,11 +100,11 @@ public final class FailureReport {
     }
 
     private static Answer answer(Shrinker.Failing smallest, String file) {
-        Answer ofRun = Answer.in(new RunReport(smallest.result()).document().sections());
+
         return Answer.of(
                         sentence(smallest.failure()),
                         "The scenario is in " + file + ", and the page beside it plays the run.")
-                .showing(ofRun.evidence().get(0));
+                .showing(FailureStory.shortFormIn(smallest.result()).toArray(Section[]::new));
     }
 
     private static ImmutableList<String> test(Shrinker.Failing smallest, String file) {

@@ -24,10 +24,14 @@ public final class Repetition {
     /**
      * A warning, if a seed gives other events than it gave before.
      *
+     * @param repeated a repetition that was made already; if it had the same events, its seed is not run again
      * @param events may stop a run
      */
-    public static Optional<String> difference(SeedSearch search, TraceSink events) {
+    public static Optional<String> difference(SeedSearch search, Optional<RunResult> repeated, TraceSink events) {
         for (Map.Entry<Seed, String> sample : search.result().samples().entrySet()) {
+            if (repeated.filter(run -> run.digest().equals(sample.getValue())).isPresent()) {
+                continue;
+            }
             Scenario scenario = search.scenarioOf(sample.getKey());
             Optional<RunResult> again = RunExecutor.complete(ScenarioRun.evaluate(scenario, events));
             if (again.isEmpty()) {

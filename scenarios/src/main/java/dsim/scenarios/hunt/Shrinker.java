@@ -141,10 +141,16 @@ public final class Shrinker {
 
     /** As {@link #explicit(ScenarioDraft, Seed, String)}, with the scenario of the seed, whose faults may be {@linkplain Aim aimed}. */
     public static Failing explicit(ScenarioDraft draft, Scenario scenario, String finder) {
+        return repeated(draft, scenario, finder).orElseThrow(() -> new NotRepeatedException(scenario.seed()));
+    }
+
+    /** As {@link #explicit(ScenarioDraft, Scenario, String)}, but empty if the scenario does not fail again. */
+    public static Optional<Failing> repeated(ScenarioDraft draft, Scenario scenario, String finder) {
         ScenarioDraft explicit = found(draft, scenario, finder);
         RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
-        Failure failure = Failure.of(result).orElseThrow(() -> new NotRepeatedException(scenario.seed()));
-        return new Failing(explicit, result, failure, draft.list(FAULTS).size());
+        return Failure.of(result)
+                .map(failure -> new Failing(
+                        explicit, result, failure, draft.list(FAULTS).size()));
     }
 
     /** The draft of {@link #explicit}, which needs no run. */

@@ -3,10 +3,11 @@ package dsim.scenarios.hunt;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.check.Verdict;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.process.ProgramNode;
+import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,23 +21,26 @@ public final class Suspect {
     private Suspect() {}
 
     /**
-     * The node that the first failed check is about or mentions; otherwise the first one that runs a program. Empty if no check has
+     * The node that the first failed check is about; otherwise the first one that runs a program. Empty if no check has
      * failed, or no node runs a program.
      */
     public static Optional<String> of(RunResult result) {
         List<String> programs = Lists.transform(ProgramNode.all(result.scenario()), ProgramNode::name);
-        return result.verdicts().stream()
-                .filter(verdict -> !verdict.holds() && !verdict.name().equals(ScenarioRun.NOT_STOPPED))
-                .min(Comparator.comparingLong(Verdict::atNanos))
-                .flatMap(verdict -> Stream.concat(named(verdict), programs.stream())
+        return FailureStory.firstFailure(result)
+                .flatMap(verdict -> Stream.concat(named(verdict, result), programs.stream())
                         .filter(programs::contains)
                         .findFirst());
     }
 
-    private static Stream<String> named(Verdict verdict) {
+    /** Checks pass their nodes as data. Only the user's checker may name one in its message instead, as {@code assert} has to. */
+    private static Stream<String> named(Verdict verdict, RunResult result) {
+        List<ExpectationSpec> claims = result.scenario().claims();
+        int position = result.verdicts().indexOf(verdict);
+        boolean isOfChecker =
+                position < claims.size() && Checker.of(claims.get(position)).isPresent();
         return Stream.concat(
                 Stream.concat(Stream.of(verdict.node()), verdict.involved().stream())
                         .map(Address::host),
-                BETWEEN_NAMES.splitAsStream(verdict.explanation()));
+                isOfChecker ? BETWEEN_NAMES.splitAsStream(verdict.explanation()) : Stream.empty());
     }
 }

@@ -54,4 +54,22 @@ public record RunResult(
     public long events() {
         return marks.events();
     }
+
+    /** This result with more sections before its own. */
+    RunResult withFirst(ImmutableList<Section> first) {
+        return new RunResult(
+                scenario,
+                outcome,
+                digest,
+                marks,
+                virtualNanos,
+                verdicts,
+                ledger,
+                metrics,
+                roles,
+                ImmutableList.<Section>builder().addAll(first).addAll(sections).build(),
+                theory,
+                warnings,
+                thrown);
+    }
 }

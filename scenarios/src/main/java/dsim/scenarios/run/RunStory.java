@@ -58,6 +58,13 @@ final class RunStory {
     /** A phrase for each instant at which something happened, by its time in nanoseconds. */
     ImmutableSortedMap<Long, String> moments() {
         NavigableMap<Long, String> moments = new TreeMap<>(faults);
+        listedRoles().forEach((nanos, words) -> moments.merge(nanos, words, RunStory::both));
+        return ImmutableSortedMap.copyOf(moments);
+    }
+
+    /** The changes of roles, without short gaps and handovers. */
+    ImmutableSortedMap<Long, String> listedRoles() {
+        NavigableMap<Long, String> moments = new TreeMap<>();
         for (List<Period> periods : byRole()) {
             ImmutableList<Address> holders = ImmutableList.of();
             for (Period period : periods) {

@@ -1,0 +1,109 @@
+package dsim.scenarios.run;
+
+import dsim.check.Operation;
+import dsim.check.Verdict;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An operation that a failed check of a history quotes.
+ *
+ * @param begin the event of its begin
+ * @param end the event of its answer; empty if there was none before the failure
+ */
+record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
+
+    /**
+     * The operations that a verdict quotes, in the order of their ends.
+     *
+     * @param history all events of the run whose subject is an {@link Operation}
+     */
+    static List<QuotedOperation> of(Verdict verdict, List<TraceEvent> history) {
+        return verdict.quoted().stream()
+                .map(position -> at(position.intValue() - 1, history, verdict.atNanos()))
+                .toList();
+    }
+
+    /** A restarted node may use an id again, so the next event with that id need not be an end. */
+    private static QuotedOperation at(int index, List<TraceEvent> history, long untilNanos) {
+        TraceEvent begin = history.get(index);
+        long id = ((Operation) begin.subject()).id();
+        return new QuotedOperation(
+                begin,
+                history.subList(index + 1, history.size()).stream()
+                        .filter(event -> event.node().equals(begin.node()) && ((Operation) event.subject()).id() == id)
+                        .findFirst()
+                        .filter(event -> event.timeNanos() <= untilNanos)
+                        .filter(event -> event.subject() instanceof Operation.Done
+                                || event.subject() instanceof Operation.Failed));
+    }
+
+    String node() {
+        return begin.node().host();
+    }
+
+    boolean isRead() {
+        return begin.subject() instanceof Operation.Read;
+    }
+
+    /** Whether the operation certainly had no effect. */
+    boolean isRefused() {
+        return end.filter(event -> event.subject() instanceof Operation.Failed).isPresent()
+                || begin.subject() instanceof Operation.CompareAndSet
+                        && result().filter("false"::equalsIgnoreCase).isPresent();
+    }
+
+    boolean hasSucceeded() {
+        return end.isPresent() && !isRefused();
+    }
+
+    /** Whether this operation had succeeded before another began. */
+    boolean precedes(QuotedOperation other) {
+        return hasSucceeded() && end.orElseThrow().index() < other.begin.index();
+    }
+
+    private Optional<String> result() {
+        return end.flatMap(event -> event.subject() instanceof Operation.Done done ? done.value() : Optional.empty());
+    }
+
+    /** The value that the operation has read, or tries to store. */
+    Optional<String> value() {
+        if (begin.subject() instanceof Operation.Write write) {
+            return Optional.of(write.value());
+        } else if (begin.subject() instanceof Operation.CompareAndSet cas) {
+            return cas.value();
+        }
+        return isRead() ? result() : Optional.empty();
+    }
+
+    static String shown(Optional<String> value) {
+        return value.orElse("nothing");
+    }
+
+    /** Such as {@code n1 writes k = 7 (acknowledged at 1.020 s)}. */
+    String words() {
+        String outcome = isRefused() ? "refused" : isRead() ? "answered" : "acknowledged";
+        return node() + " " + action() + " ("
+                + end.map(event -> outcome + " at "
+                                + RunReport.time(event.timeNanos()).replace(' ', '\u00a0'))
+                        .orElse("no answer")
+                + ")";
+    }
+
+    private String action() {
+        if (begin.subject() instanceof Operation.Read read) {
+            return "reads " + assignment(read.key());
+        } else if (begin.subject() instanceof Operation.Write write) {
+            return "writes " + assignment(write.key());
+        } else if (begin.subject() instanceof Operation.CompareAndSet cas) {
+            return "writes " + assignment(cas.key()) + " if it finds " + shown(cas.expected());
+        }
+        String key = ((Operation.Remove) begin.subject()).key();
+        return "removes " + (key.isEmpty() ? "the value" : key);
+    }
+
+    private String assignment(String key) {
+        return (key.isEmpty() ? "" : key + " = ") + shown(value());
+    }
+}
