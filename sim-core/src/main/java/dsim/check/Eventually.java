@@ -102,6 +102,7 @@ public final class Eventually implements Expectation {
             open = null;
             missed = null;
             incomplete = null;
+            trivial = null;
         }
     }
 
@@ -142,7 +143,9 @@ public final class Eventually implements Expectation {
             return;
         }
         if (condition.isVacuous()) {
-            if (!leavesOutNodes() && !after.isStartOfRun() && (trivial == null || trivial.atNanos() < pending.getLast())) {
+            if (!leavesOutNodes()
+                    && !after.isStartOfRun()
+                    && (trivial == null || trivial.atNanos() < pending.getLast())) {
                 trivial = undecided(nowNanos);
             }
             return;
@@ -248,7 +251,8 @@ public final class Eventually implements Expectation {
             return open;
         }
         return after.isCalm()
-                ? untested(endNanos, "the run ended before the faults were over").advising(runUntilDeadlineOf(fromNanos))
+                ? untested(endNanos, "the run ended before the faults were over")
+                        .advising(runUntilDeadlineOf(fromNanos))
                 : untested(endNanos, "there was no " + after.word())
                         .advising("Add a fault that causes one, or change 'after'");
     }

@@ -123,10 +123,8 @@ public final class Linearizable implements Expectation {
             }
         }
         if (unclearResult.isPresent()) {
-            return undecided(
-                    endNanos,
-                    "a cas ended with '" + unclearResult.get()
-                            + "'. Let it end with true or false, or give it no end if its result is unknown");
+            return undecided(endNanos, "a cas ended with '" + unclearResult.get() + "'")
+                    .advising("Let it end with true or false, or give it no end if its result is unknown");
         } else if (isUndecided) {
             return undecided(endNanos, "undecided: too many operations overlap for the search");
         }

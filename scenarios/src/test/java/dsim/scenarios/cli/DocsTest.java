@@ -43,7 +43,7 @@ class DocsTest {
 
     /** They need a Maven project or a debugger. */
     private static final Pattern OF_LIBRARY =
-            Pattern.compile(".* --example library|hunt restart.yaml .*|.* --debug .*");
+            Pattern.compile(".* --example library|hunt (restart|isolate).yaml .*|.* --debug .*");
 
     /** They need the simulator for browsers, which only a complete build has. */
     private static final Pattern IN_BROWSER = Pattern.compile("playground .*|.* --live");

@@ -144,7 +144,7 @@ class HuntOfProgramsIT {
 
         Shell.Said said = lab.dsim("hunt s.yaml --seeds 1 --no-shrink --details");
 
-        said.assertSays(1, "* begins: a write k = 1", "1.000 * fault: crash a", "* ends: a read k -> 0", "--debug a");
-        assertFalse(said.out().contains("5.000 * fault"), said.out());
+        said.assertSays(1, "a writes k = 1", "1.000 a crashes", "a reads k = 0", "--debug a");
+        assertFalse(said.out().contains("5.000  a crashes"), said.out());
     }
 }
