@@ -7,12 +7,15 @@ import dsim.actor.Address;
 import dsim.check.Property;
 import dsim.check.Verdict;
 import dsim.document.Column;
+import dsim.document.Facts;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
+import dsim.reports.print.PlainText;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -83,7 +86,21 @@ public final class FailureStory {
 
     /** The sections of the story that belong into a short answer. */
     public static List<Section> shortFormIn(RunResult result) {
-        return withKeys(result, TIMELINE, CONTRADICTION);
+        return withKeys(result, TIMELINE, CONTRADICTION).stream()
+                .map(section -> section instanceof Table timeline ? unabridged(timeline) : section)
+                .toList();
+    }
+
+    /** A short answer leaves out the middle of a long table, where the decisive event may be. It prints all facts. */
+    private static Section unabridged(Table timeline) {
+        String heading = "time [s]";
+        ImmutableList.Builder<Facts.Fact> lines = ImmutableList.builder();
+        lines.add(new Facts.Fact("", heading, "event"));
+        for (List<Value> row : timeline.rows()) {
+            String seconds = Numbers.grouped(((Value.Time) row.get(0)).nanos() / 1e9, 3);
+            lines.add(new Facts.Fact("", PlainText.rightAligned(seconds, heading.length()), row.get(1)));
+        }
+        return new Facts("", timeline.title(), lines.build());
     }
 
     private static List<Section> withKeys(RunResult result, String... keys) {
