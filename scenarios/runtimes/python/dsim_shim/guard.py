@@ -34,7 +34,7 @@ _REFUSED_FUNCTIONS = {
     "_xxsubinterpreters.create": "a second interpreter",
     "_testcapi.run_in_subinterp": "a second interpreter",
 }
-"""Those without an audit event, each with its name in the refusal."""
+"""The calls that have no audit event, each with its name in the refusal."""
 
 
 def _is_redirected(event: str, arguments: tuple[Any, ...], caller: Any) -> bool:

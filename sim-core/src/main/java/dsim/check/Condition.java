@@ -12,7 +12,19 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** A condition that is true or false at each instant of a run. Each object follows one run. */
+/**
+ * A condition that is true or false at each instant of a run. Each object follows one run.
+ *
+ * <p>The condition receives the events of its {@link #kinds} in order, and keeps whatever state it needs. {@link #holds} may be
+ * called after any event, so it should be cheap. The scenario decides when the condition has to be true: always, sometimes,
+ * eventually or finally.
+ *
+ * <p>A condition such as "no two nodes decide differently" is also true if nothing has happened. Count the cases that could have
+ * made it false with {@link #judging}, so that a run without any such case is vacuous and does not pass.
+ *
+ * <p>Create a condition with {@link #until} if a violation is final, and with {@code of} if it describes a state that can change
+ * back.
+ */
 public interface Condition extends TraceSink {
 
     /** Whether the condition is true after the events so far. */

@@ -38,6 +38,14 @@ import java.util.function.LongConsumer;
  * A simulated run of actors. The same configuration and seed give the same events in the same order.
  *
  * <p>Not thread safe. Simulations share no state, so different ones may run on different threads.
+ *
+ * <p>Add the nodes, the network, the faults and the sinks to the builder of {@link #with}, and then call {@link #runUntil} or
+ * {@link #runUntilQuiescent}. The simulation takes the earliest pending event, moves the virtual clock to its time, and lets one
+ * node handle it. At the same instant, faults and starts come first, then arrivals, and then timers.
+ *
+ * <p>A simulation judges nothing. It passes every event to its sinks, among which are the checks. If an actor throws an
+ * exception, the run ends with an {@link ActorFailedException}, and at one of its {@link Limits} with a
+ * {@link LimitReachedException}.
  */
 public final class Simulation {
 
@@ -210,7 +218,7 @@ public final class Simulation {
         return Duration.ofNanos(scheduler.now());
     }
 
-    /** What each fault has affected so far. */
+    /** The effects of each fault so far. */
     public FaultReport faultReport() {
         return faults.report();
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 /** Shrinks the failure that a search has found and writes its files, with the options for both. */
 final class FailureFiles {
 
-    /** What a report says about the files, and the commands that reproduce the failure. */
+    /** The sections of a report about the written files, and the commands that reproduce the failure. */
     record Written(ImmutableList<Section> sections, ImmutableList<Command> next) {}
 
     @Option(names = "--no-shrink", description = "Does not shrink the failing scenario.")

@@ -357,7 +357,7 @@ public final class SpaceTimeRecorder implements TraceSink {
         return names.get(message.cause.name) + (message.cause.number == 0 ? "" : "#" + message.cause.number);
     }
 
-    /** What an event is about. */
+    /** The text of an event's subject. */
     String text(RecordedEvent event) {
         return text(event.text);
     }

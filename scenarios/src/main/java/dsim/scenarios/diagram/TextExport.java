@@ -35,7 +35,7 @@ public final class TextExport {
 
     private final SpaceTimeRecorder run;
 
-    /** What the format had no room for. */
+    /** A note on the events for which the format had no room. */
     private String omission = "";
 
     /** Events that have been recorded completely. */

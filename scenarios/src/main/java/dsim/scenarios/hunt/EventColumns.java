@@ -58,7 +58,7 @@ public final class EventColumns implements TraceSink {
     private record Kind(Address node, String verb, String type) {}
 
     /**
-     * What happens at a node.
+     * One event in the column of a node.
      *
      * @param isRoutine whether it is a message or a timer, which a node can repeat forever
      * @param cause of an observation, what the node reacted to
@@ -106,7 +106,7 @@ public final class EventColumns implements TraceSink {
     private final MessagesInFlight messages = new MessagesInFlight();
     private final Map<Kind, List<Line>> lines = new LinkedHashMap<>();
 
-    /** What each node reacts to. */
+    /** The event to which each node is reacting. */
     private final Map<Address, Line> inputs = new HashMap<>();
 
     /** The messages that the network has duplicated, and those of them that have arrived. */
@@ -242,7 +242,7 @@ public final class EventColumns implements TraceSink {
         return line.atNanos() < disturbedAt && !line.kind().verb().equals(CLIENT);
     }
 
-    /** Those that the failure involves, then those where something happened last. A checker that names nodes gets only these. */
+    /** The nodes that the failure involves, followed by the nodes that were active last. A checker that names nodes gets only these. */
     private ImmutableList<Address> nodes() {
         Map<Address, Long> last = new LinkedHashMap<>();
         lines.forEach((kind, same) ->

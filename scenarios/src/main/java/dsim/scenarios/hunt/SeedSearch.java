@@ -48,7 +48,7 @@ public final class SeedSearch {
             ImmutableLongArray aim)
             implements RunExecutor.JudgedRun {}
 
-    /** What is done for each seed, perhaps on another machine. */
+    /** The work for one seed, which may be done on another machine. */
     private record SeedTrial(boolean isAimed) implements RunExecutor.Trial<Run> {
 
         @Override
@@ -138,7 +138,7 @@ public final class SeedSearch {
         return Aim.at(hunt.scenario().withSeed(seed), run.aim());
     }
 
-    /** What it has found so far. */
+    /** The result of the seeds that have run so far. */
     public synchronized Hunt.Result result() {
         long end = isFound() ? failures.firstKey() + 1 : hunt.seeds();
         SortedMap<Long, Run> counted = runs.headMap(end);

@@ -78,7 +78,7 @@ public final class Shrinker {
                     .collect(ImmutableList.toImmutableList());
         }
 
-        /** The same without some of its nodes, and without the faults and actions that concern only them. */
+        /** This scenario without some of its nodes, and without the faults and actions that concern only these nodes. */
         ScenarioDraft withoutNodes(ImmutableSet<String> removed) {
             return NodeRemoval.without(draft, result.scenario().groups(), removed);
         }
@@ -518,7 +518,7 @@ public final class Shrinker {
         return all;
     }
 
-    /** The same without its last fault, if it passes then. */
+    /** The failing scenario without its last fault, if it passes then. */
     public static Optional<ScenarioDraft> passingNeighbour(Failing failing) {
         ImmutableList<Tree> faults = failing.draft().list(FAULTS);
         return Optional.of(faults)

@@ -83,7 +83,7 @@ final class Leaders implements RoleTracker {
         return wasLeftWithoutLeader && !leadingSinceNanos.isEmpty() && haveLed.size() > 1;
     }
 
-    /** What followers have said of a sole leader does not apply to its successor. */
+    /** Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. */
     private void onDown(Address node) {
         if (!holders().equals(ImmutableList.of(node))) {
             return;
@@ -173,7 +173,7 @@ final class Leaders implements RoleTracker {
         return leadingSinceNanos.values().stream().skip(1).findFirst();
     }
 
-    /** Who leads, as a clause. */
+    /** A clause that names the leaders. */
     String description() {
         return description(holders());
     }

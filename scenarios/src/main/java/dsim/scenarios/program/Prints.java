@@ -33,7 +33,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     private static final int NEAREST = 3;
 
-    /** Which of the nodes have to print the line. */
+    /** The nodes that have to print the line. */
     public enum Who {
         ANY,
         EACH,

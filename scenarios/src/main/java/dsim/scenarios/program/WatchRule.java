@@ -36,7 +36,7 @@ public record WatchRule(
     private static final Pattern GROUP = Pattern.compile("\\$([0-9])");
     private static final Pattern OF_MESSAGE = Pattern.compile("\\$([0-9]|sender|receiver)");
 
-    /** What a rule matches. */
+    /** The kind of output that a rule matches. */
     public enum Source {
         LINE("text or regular expression in a printed line"),
         SENDS("the type of a message that the node sends, or a regular expression for it"),

@@ -464,7 +464,7 @@ public final class RunReport {
         return table.build();
     }
 
-    /** What each check has examined, for JSON. */
+    /** The evidence of each check, for JSON. */
     private Section judged() {
         List<Map<String, ?>> checks = Lists.transform(
                 result.verdicts(),
@@ -522,7 +522,7 @@ public final class RunReport {
         return count == 0 ? "" : "; " + Numbers.counted(count, "TCP segment") + " retransmitted";
     }
 
-    /** What the counts lack to add up, if anything. */
+    /** Accounts for the remaining messages, if the counts do not add up. */
     private String balance() {
         boolean isSimulated = world == World.SIMULATED;
         return clause("messages.in-flight", isSimulated ? "in flight" : "in flight or to other programs")

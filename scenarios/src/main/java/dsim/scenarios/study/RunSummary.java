@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  * @param failed the failed expectations
  * @param vacuous the expectations that had too little to judge
  * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
- * @param warnings those about programs and about checks that saw no fact
+ * @param warnings the warnings about programs and about checks that saw no fact
  * @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
  */
 public record RunSummary(
