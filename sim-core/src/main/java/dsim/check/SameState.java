@@ -1,6 +1,7 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
@@ -85,7 +86,7 @@ final class SameState implements Condition {
     }
 
     private boolean hasReported(Address node) {
-        return !states.getOrDefault(node, Map.of()).isEmpty();
+        return !states.getOrDefault(node, ImmutableMap.of()).isEmpty();
     }
 
     private long reporting() {

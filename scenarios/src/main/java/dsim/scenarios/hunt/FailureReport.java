@@ -100,7 +100,6 @@ public final class FailureReport {
     }
 
     private static Answer answer(Shrinker.Failing smallest, String file) {
-
         return Answer.of(
                         sentence(smallest.failure()),
                         "The scenario is in " + file + ", and the page beside it plays the run.")

@@ -48,8 +48,23 @@ public final class FailureStory {
     private static final int LINES_OF_NODE_MAX = 6;
     private static final int LENGTH_MAX = 200;
 
-    /** A phrase of the timeline. */
-    private record Moment(long atNanos, String words) {}
+    private static final Comparator<Moment> IN_ORDER =
+            Comparator.comparingLong(Moment::atNanos).thenComparingLong(Moment::index);
+
+    /**
+     * A phrase of the timeline.
+     *
+     * @param index orders the moments of one instant, as {@link TraceEvent#index()} does
+     */
+    private record Moment(long atNanos, long index, String words) {
+        Moment(TraceEvent event, String words) {
+            this(event.timeNanos(), event.index(), words);
+        }
+
+        Moment(RunStory.ListedRole role) {
+            this(role.atNanos(), role.precedesFault() ? 0 : Long.MAX_VALUE, role.words());
+        }
+    }
 
     private final RunResult result;
     private final Verdict failure;
@@ -122,7 +137,7 @@ public final class FailureStory {
 
     private Optional<Section> timeline(List<QuotedOperation> quoted) {
         List<Moment> moments = new ArrayList<>(latest(
-                quoted.stream().map(each -> new Moment(each.begin().timeNanos(), each.words())),
+                quoted.stream().map(each -> new Moment(each.begin(), each.words())),
                 OPERATIONS_MAX,
                 "operations"));
         moments.addAll(facts());
@@ -130,12 +145,9 @@ public final class FailureStory {
                 Stream.concat(recoveries(), result.ledger().lines().stream().flatMap(this::fault)),
                 FAULTS_MAX,
                 "events of faults"));
-        moments.addAll(latest(
-                new RunStory(result)
-                        .listedRoles().entrySet().stream().map(role -> new Moment(role.getKey(), role.getValue())),
-                ROLES_MAX,
-                "changes of roles"));
-        moments.sort(Comparator.comparingLong(Moment::atNanos));
+        moments.addAll(
+                latest(new RunStory(result).listedRoles().stream().map(Moment::new), ROLES_MAX, "changes of roles"));
+        moments.sort(IN_ORDER);
         return moments.isEmpty()
                 ? Optional.empty()
                 : Optional.of(table(TIMELINE, "Before the failure", "event", moments));
@@ -144,13 +156,13 @@ public final class FailureStory {
     /** The last moments before the failure. One more moment counts the earlier ones. */
     private List<Moment> latest(Stream<Moment> all, int most, String plural) {
         List<Moment> moments = all.filter(moment -> moment.atNanos <= failure.atNanos())
-                .sorted(Comparator.comparingLong(Moment::atNanos))
+                .sorted(IN_ORDER)
                 .toList();
         int omitted = moments.size() - most;
         if (omitted < 2) {
             return moments;
         }
-        Moment gap = new Moment(moments.get(0).atNanos, "(from here, " + omitted + " " + plural + " are left out)");
+        Moment gap = new Moment(moments.get(0).atNanos, 0, "(from here, " + omitted + " " + plural + " are left out)");
         return Stream.concat(Stream.of(gap), moments.stream().skip(omitted)).toList();
     }
 
@@ -162,13 +174,21 @@ public final class FailureStory {
         long from = line.armedAtNanos().orElseThrow();
         Optional<Moment> end = line.entry()
                 .lasting()
-                .map(lasting -> from + lasting.toNanos())
-                .filter(to -> line.nodes().isEmpty()
-                        && changes.stream()
-                                .anyMatch(
-                                        event -> event.kind() == TraceEvent.Kind.FAULT_END && event.timeNanos() == to))
-                .map(to -> new Moment(to, text.endOf(line)));
-        return Stream.concat(Stream.of(new Moment(from, text.inStory(line))), end.stream());
+                .filter(any -> line.nodes().isEmpty())
+                .flatMap(lasting -> eventOf(line, TraceEvent.Kind.FAULT_END, from + lasting.toNanos()))
+                .map(event -> new Moment(event, text.endOf(line)));
+        long index = eventOf(line, TraceEvent.Kind.FAULT, from)
+                .map(TraceEvent::index)
+                .orElse(0L);
+        return Stream.concat(Stream.of(new Moment(from, index, text.inStory(line))), end.stream());
+    }
+
+    private Optional<TraceEvent> eventOf(FaultReport.Line line, TraceEvent.Kind kind, long nanos) {
+        return changes.stream()
+                .filter(event -> event.kind() == kind
+                        && event.timeNanos() == nanos
+                        && event.subject().equals(line.entry().text()))
+                .findFirst();
     }
 
     private Stream<Moment> recoveries() {
@@ -182,15 +202,18 @@ public final class FailureStory {
     }
 
     private Stream<Moment> byInstant(TraceEvent.Kind kind, String verb) {
-        Map<Long, List<Address>> nodes = new TreeMap<>();
-        changes.stream().filter(event -> event.kind() == kind).forEach(event -> nodes.computeIfAbsent(
-                        event.timeNanos(), any -> new ArrayList<>())
-                .add(event.node()));
-        return nodes.entrySet().stream()
-                .map(each -> new Moment(
-                        each.getKey(),
-                        text.names(each.getValue()) + " " + verb
-                                + (each.getValue().size() == 1 ? "s" : "")));
+        Map<Long, List<TraceEvent>> instants = new TreeMap<>();
+        for (TraceEvent event : changes) {
+            if (event.kind() == kind) {
+                instants.computeIfAbsent(event.timeNanos(), any -> new ArrayList<>())
+                        .add(event);
+            }
+        }
+        return instants.values().stream()
+                .map(same -> new Moment(
+                        same.get(0),
+                        text.names(same.stream().map(TraceEvent::node).toList()) + " " + verb
+                                + (same.size() == 1 ? "s" : "")));
     }
 
     /** If a fact has caused the failure, only the earlier facts on its topic matter. */
@@ -234,7 +257,7 @@ public final class FailureStory {
             boolean isShown = counts.containsKey(node)
                     || counts.size() < NODES_MAX && (involved.isEmpty() || involved.contains(node));
             if (isShown && counts.merge(node, 1, Integer::sum) <= most) {
-                chosen.add(new Moment(event.timeNanos(), node.host() + words.apply(event)));
+                chosen.add(new Moment(event, node.host() + words.apply(event)));
             }
         }
         return chosen.build().reverse();

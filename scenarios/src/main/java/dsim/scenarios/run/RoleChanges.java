@@ -9,7 +9,10 @@ import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the holders of a role over time, one change per instant. Must be called after the role tracker. */
+/**
+ * Records the holders of a role over time. The changes of one instant count as one, unless a fault hits a node just after it has
+ * taken the role. Must be called after the role tracker.
+ */
 final class RoleChanges implements TraceSink {
 
     private final String role;
@@ -19,6 +22,9 @@ final class RoleChanges implements TraceSink {
 
     /** The holders after the last event. */
     private ImmutableList<Address> holders = ImmutableList.of();
+
+    /** Whether the last change came from the step of a node, and not from a fault. */
+    private boolean wasObserved;
 
     RoleChanges(String role, RoleTracker tracker, boolean isLive) {
         this.isLive = isLive;
@@ -40,7 +46,10 @@ final class RoleChanges implements TraceSink {
         holders = now;
         long nowNanos = event.timeNanos();
         int last = changes.size() - 1;
-        if (last >= 0 && changes.get(last).atNanos() == nowNanos) {
+        boolean isHitAfterStep =
+                wasObserved && (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.PAUSE);
+        wasObserved = event.kind() == TraceEvent.Kind.OBSERVATION;
+        if (last >= 0 && changes.get(last).atNanos() == nowNanos && !isHitAfterStep) {
             changes.remove(last);
         }
         if (!now.equals(before())) {

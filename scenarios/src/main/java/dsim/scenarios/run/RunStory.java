@@ -39,6 +39,13 @@ final class RunStory {
         }
     }
 
+    /**
+     * A change of a role in words.
+     *
+     * @param precedesFault whether a fault has waited for the step of this change; other faults come first in their instant
+     */
+    record ListedRole(long atNanos, String words, boolean precedesFault) {}
+
     RunStory(RunResult result) {
         this.result = result;
         this.text = new FaultText(result.scenario());
@@ -58,23 +65,37 @@ final class RunStory {
     /** A phrase for each instant at which something happened, by its time in nanoseconds. */
     ImmutableSortedMap<Long, String> moments() {
         NavigableMap<Long, String> moments = new TreeMap<>(faults);
-        listedRoles().forEach((nanos, words) -> moments.merge(nanos, words, RunStory::both));
+        for (ListedRole role : listedRoles()) {
+            moments.merge(
+                    role.atNanos(),
+                    role.words(),
+                    (others, own) -> role.precedesFault() ? both(own, others) : both(others, own));
+        }
         return ImmutableSortedMap.copyOf(moments);
     }
 
     /** The changes of roles, without short gaps and handovers. */
-    ImmutableSortedMap<Long, String> listedRoles() {
-        NavigableMap<Long, String> moments = new TreeMap<>();
+    List<ListedRole> listedRoles() {
+        List<ListedRole> listed = new ArrayList<>();
         for (List<Period> periods : byRole()) {
             ImmutableList<Address> holders = ImmutableList.of();
             for (Period period : periods) {
-                if (period.isListed() && !period.change().holders().equals(holders)) {
-                    moments.merge(period.change().atNanos(), state(period.change()), RunStory::both);
-                    holders = period.change().holders();
+                RoleChange change = period.change();
+                if (period.isListed() && !change.holders().equals(holders)) {
+                    boolean hasNewHolder = !holders.containsAll(change.holders());
+                    listed.add(new ListedRole(
+                            change.atNanos(), state(change), hasNewHolder && waitingFaultBegins(change.atNanos())));
+                    holders = change.holders();
                 }
             }
         }
-        return ImmutableSortedMap.copyOf(moments);
+        return listed;
+    }
+
+    private boolean waitingFaultBegins(long nanos) {
+        return result.ledger().lines().stream()
+                .anyMatch(line ->
+                        line.entry().when().isPresent() && line.armedAtNanos().orElse(-1) == nanos);
     }
 
     ImmutableSortedMap<Long, String> roleChanges() {

@@ -22,7 +22,11 @@ final class StoryEvents implements TraceSink {
     private static final int KEPT_MAX = 100_000;
 
     private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(
-            TraceEvent.Kind.OBSERVATION, TraceEvent.Kind.START, TraceEvent.Kind.RESUME, TraceEvent.Kind.FAULT_END);
+            TraceEvent.Kind.OBSERVATION,
+            TraceEvent.Kind.START,
+            TraceEvent.Kind.RESUME,
+            TraceEvent.Kind.FAULT,
+            TraceEvent.Kind.FAULT_END);
 
     private final boolean checksHistory;
     private final List<TraceEvent> history = new ArrayList<>();
@@ -79,7 +83,7 @@ final class StoryEvents implements TraceSink {
                 .toList();
     }
 
-    /** The facts, restarts, resumptions and ends of faults up to a failure. */
+    /** The facts, restarts, resumptions, and beginnings and ends of faults up to a failure. */
     List<TraceEvent> changesUntil(Verdict failure) {
         return changes.stream()
                 .filter(event -> event.timeNanos() <= failure.atNanos())

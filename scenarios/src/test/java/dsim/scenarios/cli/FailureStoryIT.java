@@ -76,6 +76,17 @@ class FailureStoryIT {
     }
 
     @Test
+    void listsTheEventsOfOneInstantInTheOrderInWhichTheyHappened() throws IOException {
+        lab.write("a.py", "print('id1')\ntime.sleep(9)\n");
+
+        lab.run("""
+            nodes: {a: {python: a.py, watch: [{line: 'id(.)', unique: $1}]}}
+            faults: [{when: {prints: id}, for: 1s, crash: trigger}]
+            expect: [{always: unique}]
+            """).assertSays(1, "0.000 a issues 1 0.000 a crashes for 1 s 1.000 a restarts 1.000 a issues 1");
+    }
+
+    @Test
     void huntRunsAFailingSeedThreeTimesAndOnlyCountsItsData() throws IOException {
         lab.write(
                 "a.py",

@@ -7,6 +7,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.document.Status;
+import dsim.document.Table;
+import dsim.document.Value;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent;
@@ -48,6 +50,22 @@ class WaitingFaultTest {
             assertEquals(elected.holders(), crash.nodes());
             assertEquals(1, Collections.frequency(kinds, TraceEvent.Kind.DELIVER), "the second vote is too late");
         }
+    }
+
+    @Test
+    void bothTimelinesListTheElectionBeforeTheCrashThatWaitedForIt() {
+        RoleChange elected = run("").roles().get(0);
+        List<String> expected =
+                List.of(elected.holders().get(0).host() + " leads", "n1, n2 and n3 crash", "no node leads");
+
+        RunResult result = run("faults: [{when: has-leader, crash: all}]\nexpect: [{finally: has-leader}]");
+
+        assertEquals(elected, result.roles().get(0));
+        assertEquals(String.join("; ", expected), new RunStory(result).moments().get(elected.atNanos()));
+        assertEquals(
+                expected.stream().map(Value::of).toList(),
+                ((Table) FailureStory.in(result).get(0))
+                        .rows().stream().map(row -> row.get(1)).toList());
     }
 
     @Test
