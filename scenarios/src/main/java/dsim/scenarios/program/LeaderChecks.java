@@ -40,6 +40,15 @@ final class LeaderChecks {
                 : agreed;
     }
 
+    static Condition atLeastOne(Leaders state) {
+        return Condition.reading(
+                        state,
+                        leaders -> !leaders.holders().isEmpty(),
+                        Leaders::description,
+                        leaders -> leaders.holders().stream().findFirst())
+                .judging("node", state::voters);
+    }
+
     static Condition two(Leaders state) {
         return Condition.reading(
                         state, leaders -> second(leaders).isPresent(), Leaders::description, LeaderChecks::second)

@@ -84,9 +84,22 @@ class ReplicaChecksIT {
     }
 
     @Test
+    void aFaultCanWaitUntilAProgramLeads() throws IOException {
+        String scenario = """
+            nodes: {p: {python: 'a.py {n} stay/x,won,stay', count: 2, watch: [{line: won, leader: self}]}}
+            expect: [{finally: has-leader}]
+            """;
+
+        lab.run(scenario + "faults: [{when: has-leader, for: 1s, pause: leader}]")
+                .assertSays(0);
+        lab.run(scenario + "faults: [{when: has-leader, pause: leader}]")
+                .assertSays(1, "2.000 p2 leads 2.000 p2 pauses 2.000 no node leads");
+    }
+
+    @Test
     void raftKeepsItsOwnCheckBesideAProgram() throws IOException {
         lab.run(
-                        "stop: {at: 2s}\nnodes: {p: {python: a.py 1 x}, n: {run: raft, count: 3}}\nexpect: [{always: one-leader-per-term}]")
+                        "stop: {at: 2s}\nnodes: {p: {python: a.py 1 x}, n: {run: raft, count: 3}}\nexpect: [{always: one-leader-per-term}, {finally: has-leader}]")
                 .assertSays(0);
     }
 }
