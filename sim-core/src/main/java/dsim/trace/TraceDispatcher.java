@@ -80,6 +80,14 @@ public final class TraceDispatcher {
         }
     }
 
+    /** Emits the beginning or the end of a fault, after its {@linkplain TraceSink#onPartsOfFault parts}. */
+    public void emitFault(Kind kind, long timeNanos, String text, ImmutableList<ImmutableList<Address>> parts) {
+        for (TraceSink reader : sinks[kind.ordinal()]) {
+            reader.onPartsOfFault(parts);
+        }
+        emit(kind, timeNanos, TraceEvent.noNode(), text);
+    }
+
     /** Calls {@link TraceSink#onLostWithConnection} of the sinks that read drops. */
     public void lostWithConnection(
             long timeNanos, Address from, Address to, Object subject, long message, String reason) {

@@ -1,7 +1,9 @@
 package dsim.trace;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
 import dsim.trace.TraceEvent.Kind;
 import java.util.EnumSet;
 
@@ -31,6 +33,14 @@ public interface TraceSink {
 
     /** Learns that simulated TCP repeats a segment, if it reads drops. This is no event either. */
     default void onRetransmission() {}
+
+    /**
+     * Learns which nodes a fault of links has hit, just before its {@link Kind#FAULT} or {@link Kind#FAULT_END}. The event itself has
+     * only the fault's text, with targets such as {@code leader}.
+     *
+     * @param parts the nodes of each block of a partition, or else the senders and the receivers; empty for other faults
+     */
+    default void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {}
 
     /** Receives the time at which the run of a scenario has ended, before checks and metrics are read. */
     default void onEndOfRun(long endNanos) {}

@@ -1,5 +1,6 @@
 package dsim.scenarios.diagram;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
@@ -180,6 +181,11 @@ public final class SpaceTimeRecorder implements TraceSink {
     @Override
     public void onLostWithConnection(TraceEvent drop) {
         on(drop);
+    }
+
+    @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        narrator.ifPresent(each -> each.onPartsOfFault(parts));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.fault.FaultReport;
+import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -104,6 +105,21 @@ class WaitingFaultTest {
                 Scenario.parse(RAFT.replace("{n:", "{trigger:") + "faults: [{when: has-leader, crash: trigger}]");
 
         assertEquals(3, fault(ScenarioRun.of(scenario)).affected());
+    }
+
+    @Test
+    void theNarrationNamesTheNodesThatAPartitionHasHit() {
+        Scenario scenario =
+                Scenario.parse(RAFT + "faults: [{when: has-leader, for: 2s, partition: {blocks: [leader, all]}}]");
+        String leader = run("").roles().get(0).holders().get(0).host();
+        List<String> others = new ArrayList<>(List.of("n1", "n2", "n3"));
+        others.remove(leader);
+        List<String> sentences = new ArrayList<>();
+
+        ScenarioRun.of(scenario, new Narration(scenario, (nanos, sentence, details) -> sentences.add(sentence)));
+
+        String blocks = leader + " | " + String.join(" and ", others);
+        assertEquals(2, sentences.stream().filter(each -> each.endsWith(blocks)).count(), "its beginning and its end");
     }
 
     @Test

@@ -67,6 +67,11 @@ public final class Narration implements TraceSink {
     }
 
     @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        narrator.onPartsOfFault(parts);
+    }
+
+    @Override
     public void on(TraceEvent event) {
         narrator.sentence(event).ifPresent(sentence -> {
             before.run();
