@@ -68,7 +68,7 @@ class Call(Future):
         self._callbacks = callbacks
 
     def _outcome(self) -> Outcome:
-        scheduler.wait(self.done)
+        scheduler.wait(self._call.is_done)
         return self._call.final_outcome()
 
     def code(self) -> StatusCode:
@@ -91,7 +91,7 @@ class Call(Future):
         return _reactor.time_until(self._call.deadline)
 
     def done(self) -> bool:
-        return self._call.is_done()
+        return self._call.is_consumed()
 
     is_active = Future.running
 
@@ -112,12 +112,8 @@ class Call(Future):
     __str__ = __repr__
 
 
-class _InactiveRpcError(Call, RpcError):
-    """The error of a blocking call."""
-
-
-class _MultiThreadedRendezvous(Call, RpcError):
-    """A running call. As in grpcio, one object is the future, the iterator over the responses, and the error."""
+class _CallFuture(Call, RpcError):
+    """As in grpcio, one object is both the future of a call and its error."""
 
     def exception(self, timeout: float | None = None) -> Exception | None:
         super().exception(timeout)
@@ -127,6 +123,18 @@ class _MultiThreadedRendezvous(Call, RpcError):
         if self.exception(timeout):
             raise self
         return self._call.result()
+
+
+class _InactiveRpcError(_CallFuture):
+    """The error of a blocking call. Some programs read its status as `error.args[0].code`."""
+
+    def __init__(self, call: ClientCall, callbacks: _reactor.Callbacks) -> None:
+        super().__init__(call, callbacks)
+        self.args = (call.final_outcome(),)
+
+
+class _MultiThreadedRendezvous(_CallFuture):
+    """A running call, which is also the iterator over its responses."""
 
     def __iter__(self) -> _MultiThreadedRendezvous:
         return self

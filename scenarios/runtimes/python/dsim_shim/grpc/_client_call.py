@@ -45,6 +45,7 @@ class ClientCall:
         self._connection: Connection | None = None
         self._responses: deque[bytes] = deque()
         self._result: Any = None
+        self._has_status = False
         self._streams_responses = method.streams_responses
         self.lease: Lease | None = method.lease  # a running call keeps its channel open
         self.deadline = _reactor.deadline_after(timeout)
@@ -124,6 +125,7 @@ class ClientCall:
                 return
             self._responses.append(frame.body)
         if frame.outcome:
+            self._has_status = True
             self._end(frame.outcome)
 
     def has_metadata(self) -> bool:
@@ -152,6 +154,10 @@ class ClientCall:
 
     def is_done(self) -> bool:
         return self.outcome is not None
+
+    def is_consumed(self) -> bool:
+        """Whether the program sees the call as done. The server's status comes after the responses of a stream."""
+        return self.is_done() and not (self._has_status and self._streams_responses and self._responses)
 
     def final_outcome(self) -> Outcome:
         """The outcome of a finished call, which includes a failure to deserialize its only response."""

@@ -62,7 +62,7 @@ class Call(Subscriptable):
         return self._call.is_cancelled
 
     def done(self) -> bool:
-        return self._call.is_done()
+        return self._call.is_consumed()
 
     def time_remaining(self) -> float | None:
         return _reactor.time_until(self._call.deadline)
@@ -71,7 +71,7 @@ class Call(Subscriptable):
         _loop.when(self.done, lambda: callback(self))
 
     async def _outcome(self) -> Outcome:
-        await _loop.until(self.done)
+        await _loop.until(self._call.is_done)
         return self._call.final_outcome()
 
     async def code(self) -> StatusCode:
@@ -144,7 +144,7 @@ class _RequestStream(Call):
         super().__init__(call)
         self._is_done_writing = False
         if call.requests is not None:
-            _loop.when(self.done, asyncio.ensure_future(self._send_all(call.requests)).cancel)
+            _loop.when(call.is_done, asyncio.ensure_future(self._send_all(call.requests)).cancel)
 
     async def _send_all(self, requests: Any) -> None:
         try:
@@ -166,8 +166,8 @@ class _RequestStream(Call):
     async def write(self, request: object) -> None:
         if self._call.requests is not None:
             raise UsageError("The iterator and read/write APIs may not be mixed on a single RPC.")
-        if self.done() or self._is_done_writing:
-            raise asyncio.InvalidStateError("RPC already finished." if self.done() else "RPC is half closed.")
+        if (has_ended := self._call.is_done()) or self._is_done_writing:
+            raise asyncio.InvalidStateError("RPC already finished." if has_ended else "RPC is half closed.")
         await self._send(request)
         self._raise_failure()
 

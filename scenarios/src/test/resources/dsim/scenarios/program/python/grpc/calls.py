@@ -68,6 +68,11 @@ probe("a large message", lambda: len(echo(bytes(200_000), compression=grpc.Compr
 probe("too large a response", lambda: method(channel, "Big")(b""), details=False)
 probe("the text of an error", lambda: str(method(channel, "Abort").future(b"").exception()).splitlines()[:3])
 probe("a misspelt name", lambda: grpc.RPCError)
+try:
+    method(channel, "Abort")(b"")
+except grpc.RpcError as error:
+    print("the parts of an error:", error.args[0].code, error.args[0].details, error.exception() is error)
+    probe("the result of an error", error.result)
 
 response, call = method(channel, "Reflect").with_call(b"", LONG, [("k", "v"), ("k-bin", b"\xff")])
 probe("metadata", lambda: (response, dict(call.initial_metadata()), dict(call.trailing_metadata())))
@@ -98,6 +103,9 @@ for is_dropped in (False, True):
 
 for request in (b"end", b"abort", b"raise"):
     print(f"responses until {request.decode()}:", drain(channel.unary_stream("/s/Count")(request)))
+unread = channel.unary_stream("/s/Count")(b"end")
+probe("the end of an unread stream", lambda: unread.exception(SHORT))
+probe("an unread stream", lambda: (unread.is_active(), unread.done(), drain(unread), unread.done()))
 join = channel.stream_unary("/s/Join")
 probe("requests", lambda: join(iter([b"a", b"", b"b"])))
 probe("no requests", lambda: join.future(request_iterator=iter([])).result())
