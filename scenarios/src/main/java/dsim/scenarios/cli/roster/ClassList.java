@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A table with a row for each student. The name of the folder is in the column "folder" or "student", or else in the
@@ -48,7 +49,7 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
 
     private static final int MEBIBYTES = 16;
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
-    private static final Pattern OTHER_HEADING = Pattern.compile("(?i)name|login|user(name)?|id");
+    private static final Pattern OTHER_HEADING = Pattern.compile("(?i)name|login|user|username|id");
     private static final Pattern VALUE = Pattern.compile("[a-z][\\w.\\[\\]-]*=");
     private static final Pattern GROUP = Pattern.compile("(?<=^nodes\\.)[\\w-]+");
     private static final Pattern PATH =
@@ -56,7 +57,7 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
 
     /** A separator comes before a value or the name of a column, or else after that of the first column. */
     private static final Pattern SEPARATOR = Pattern.compile("(?mi)^(?!#)(?:.*?([,;\t])[ \"]*(?:folder|student|" + VALUE
-            + "|" + PATH + ")|[ \"]*(?:folder|student)[ \"]*([,;\t]))");
+            + "|" + PATH + ")|[ \"]*(?:folder|student|" + OTHER_HEADING + ")[ \"]*([,;\t]))");
 
     /**
      * Reads a file.
@@ -102,13 +103,16 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
         void add(CsvRecord record) {
             List<String> row = Lists.transform(record.getFields(), String::strip);
             line = (int) record.getStartingLineNumber();
+            if (row.get(0).startsWith("# ")) {
+                return; // a comment that a spreadsheet has put in quotes
+            }
             if (header.isEmpty() && values.isEmpty() && isHeader(row)) {
                 students.clear(); // the rows above were a title
                 cells.clear();
                 header = row;
                 return;
             }
-            int folderColumn = Math.min(row.size() - 1, folderColumn());
+            int folderColumn = studentColumn(row);
             String student = composed(row.get(folderColumn));
             if (student.contains("=")) {
                 throw new TableException(line, "expected the student's folder, a comma, and then PATH=VALUE");
@@ -159,6 +163,17 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
         /** Spreadsheets may leave out the empty cells at the end of a row. */
         private boolean isNamed(List<String> row) {
             return row.size() < header.size() && header.stream().anyMatch(PATH.asMatchPredicate());
+        }
+
+        /** The column of the folder. If the row names no folder, another column may name the student. */
+        private int studentColumn(List<String> row) {
+            IntStream others = IntStream.range(0, header.size())
+                    .filter(i -> FOLDER.matcher(header.get(i)).matches()
+                            || OTHER_HEADING.matcher(header.get(i)).matches());
+            return IntStream.concat(IntStream.of(folderColumn()), others)
+                    .filter(i -> i < row.size() && !row.get(i).isEmpty())
+                    .findFirst()
+                    .orElse(Math.min(row.size() - 1, folderColumn()));
         }
 
         private int folderColumn() {

@@ -45,6 +45,18 @@ class ClassListTest {
         assertEquals(List.of("a=1"), ClassList.parse("student,a=1").of("student"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name,mail,folder\nKim Li,k@example.org,kim\nlee,l@example.org,\n",
+                "name,mail,folder\nKim Li,k@example.org,kim\nlee,l@example.org\n",
+                "Name;Height\nkim;170\nlee;171\n",
+                "\"# write PATH=VALUE\",\n\"# ute\",\"a=1\"\nstudent,values\nkim,\nlee,\n"
+            })
+    void listsEveryStudentAndNobodyElse(String text) {
+        assertEquals(List.of("kim", "lee"), ClassList.parse(text).students().asList());
+    }
+
     @Test
     void findsTheFolderByItsColumn() {
         ClassList list = ClassList.parse("sep=;\nvalues;Folder;mail\na=1;zoe\u0308;z@example.org\n");
