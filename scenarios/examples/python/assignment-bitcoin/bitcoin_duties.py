@@ -133,8 +133,8 @@ class Client:
             self.fail("sends no valid 'verack' after its 'version'")
 
     def doubt_height(self) -> None:
-        if not self.wanted.isdecimal():
-            self.run.leave_open("the last argument is no height: give the student a cell 'height' in the class list")
+        if not re.fullmatch("[0-9]+", self.wanted):
+            self.run.leave_open(f"'{self.wanted}' is no height: write plain digits in the class list's column 'height'")
         if int(self.wanted) >= len(self.hashes):
             self.run.leave_open(f"the peer has no block {self.wanted}: its chain ends at {len(self.hashes) - 1}")
 
@@ -188,7 +188,9 @@ class Client:
 
     def is_understood(self) -> bool:
         """Whether the report is empty, or shows hashes in a form that the checker can read, and in no shorter form."""
-        is_shortened = re.search(r"[0-9a-f]{4}(\.\.\.|…)", self.report)
+        fetched = " ".join(block.hex() + block[::-1].hex() for block in self.blocks.values())
+        pieces = [each for each in re.findall(r"\b(?:0x)?([0-9a-f]{33,63})\b", self.report) if each not in fetched]
+        is_shortened = pieces or re.search(r"[0-9a-f]{4}(\.\.\.|…)", self.report)
         return not self.report or (not hashes_in(self.report).isdisjoint(self.hashes) and not is_shortened)
 
 

@@ -111,8 +111,11 @@ def late() -> Datagrams:
     for direction in directions():
         yield [*market.links(), market.closing(direction)]
         yield [*market.links(), market.closing(direction, age=1 + random.uniform(0.01, 0.3))]
-        yield [*market.links(), market.closing(direction), market.closing(direction, age=10 ** random.uniform(-3, -1))]
-        yield [*market.links(), market.closing(direction)]
+        newer, older = market.closing(direction), market.closing(direction, age=10 ** random.uniform(-3, -1))
+        # The second late quote is newer than the first, which misleads a program that keeps the last timestamp.
+        yield [*market.links(), newer, older._replace(age=2 * older.age), older]
+        # The quotes after a late quote still count.
+        yield [older._replace(age=1.2), *market.links(), market.closing(direction)]
 
 
 def expired() -> Datagrams:

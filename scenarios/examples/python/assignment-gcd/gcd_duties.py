@@ -13,8 +13,8 @@ GCD = "gcd"
 MEMBERS = ["m1", "m2", "m3", "m4"]
 """The members that lab.yaml lists."""
 
-PICKLED = "\\x80\\x0"
-"""A pickle begins like this when it is printed as bytes."""
+PICKLED = re.compile(r"""(['"])\\x80\\x0(?:\\.|[^\\])*?\1|\\x80\\x0.*""")
+"""A pickle that is printed as bytes, up to its closing quote or else to the end of the line."""
 
 DUTY_OF_FAULT = {"crash": "dead", "pause": "silent"}
 
@@ -60,7 +60,7 @@ def greets(run: Any, client: str) -> None:
 
 def unprinted(run: Any, client: str) -> list[Any]:
     """The answers of members whose text is not in the lines of the client."""
-    decoded = words(" ".join(line.text for line in run.lines if line.node == client and PICKLED not in line.text))
+    decoded = words(" ".join(PICKLED.sub(" ", line.text) for line in run.lines if line.node == client))
     answers = [m for m in run.messages if m.receiver == client and m.sender in MEMBERS]
     return [answer for answer in answers if words(text_of(answer)) not in decoded]
 
@@ -71,7 +71,7 @@ def reports(run: Any, client: str) -> None:
         fail(run, client, GCD, f"{client} gets no answer of a member, and so prints none")
     missing = unprinted(run, client)
     later = [line.text for line in run.lines if line.node == client and line.time >= answers[0].time]
-    if len(missing) == len(answers) and any(PICKLED not in text for text in later):
+    if len(missing) == len(answers) and not all(map(PICKLED.search, later)):
         run.leave_open(f"the lines of {client} do not contain the text of any answer; the last is '{later[-1][:100]}'")
     for answer in missing:
         fail(run, client, answer.sender, f"{client} does not print the answer of {answer.sender} as text")

@@ -78,6 +78,7 @@ class LabsIT {
                 "4 2 0 0",
                 "print(address, \"does not answer:\", error)",
                 "sys.stdout = __import__('io').StringIO()");
+        handIn("both", "4 2 3 1", "ask(address, \"BEGIN\")", "pickle.dumps(a := ask(address, 'BEGIN')), a");
         handIn("shouting", "4 2 3 1", "\"BEGIN\")", "\"BEGIN\")[1].upper()");
         handIn("reversed", "4 2 3 1", "\"HOWDY\"):", "\"HOWDY\")[::-1]:");
         handIn("port", "open open open open", "int(sys.argv[2])", "7000");
@@ -108,6 +109,9 @@ class LabsIT {
         handIn("lenient", "1 3 2 1 1 0 1", "MAX_AGE = 1.5", "MAX_AGE = 1.95");
         handIn("strict", "1 3 2 1 1 open 1", "MAX_AGE = 1.5", "MAX_AGE = 0.5");
         handIn("unordered", "1 3 2 1 0 1 1", "stamp >= quotes[market][0]", "time.time() - stamp < 1");
+        String store = "quotes[market] = stamp, price";
+        handIn("rewinding", "1 3 2 1 0 1 1", store, store + "\n            quotes[market] = stamp, quotes[market][1]");
+        handIn("skipping", "1 3 2 1 open 1 1", store, store + "\n            else: break");
         handIn("losing", "1 0 0 0 1 1 1", "{target}\")", "{cycle[-2 - cycle.index(source)]}\")");
         handIn("inflated", "1 open open open open open open", "{amount:.4f}", "{amount * 1.5:.4f}");
         handIn("commas", "1 3 2 1 1 1 1", "{target}\")", "{target}\".replace('.', ','))");
@@ -148,6 +152,13 @@ class LabsIT {
         handIn("whole", "2 0 3", "show(\"original\", block[:80],", "show(\"original\", block,");
         handIn("unchanged", "2 5 0", "last[:-12] + bytes(6) + last[-6:]", "last");
         handIn("groups", "2 5 3", "[::-1].hex()", "[::-1].hex(' ', 4)");
+        handIn(
+                "wrapped",
+                "2 5 open",
+                "digest(header[:36]",
+                "(h := digest(header[:36]",
+                "[68:])[::-1].hex()",
+                "[68:])[::-1].hex())[:40] + '\\n' * (title == 'changed') + h[40:]");
         handIn("unreadable", "2 open open", "[::-1].hex()", "[::-1]");
         handIn(
                 "talkative",
@@ -155,9 +166,10 @@ class LabsIT {
                 "    return hashes[height]",
                 "    for i, h in enumerate(hashes): print(h.hex()[:32], 'block', i, h.hex()[32:])\n    return hashes[height]");
         handIn("assigned", "2 5 3", "int(sys.argv[3])", "int(sys.argv[3]) * (sys.argv[3] == '546')");
+        handIn("wide", "2 open 3");
         handIn("own", "2 open 3", "int(sys.argv[3])", "1291");
         handIn("listed", "2 5 3", "int(sys.argv[3])", "1291");
-        lab.write("lab/class.csv", Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291\nassigned,546\n");
+        lab.write("lab/class.csv", Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291\nassigned,546\nwide,１７０\n");
 
         assertEquals(expected, marks("handshake", "fetches", "tampers"));
     }
