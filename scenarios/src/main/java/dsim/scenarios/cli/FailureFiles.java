@@ -21,6 +21,7 @@ import dsim.scenarios.hunt.FailureReport;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.hunt.Shrinker.Failing;
 import dsim.scenarios.hunt.Suspect;
+import dsim.scenarios.program.StalledException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
@@ -67,6 +68,7 @@ final class FailureFiles {
         private Failure failure;
         private Optional<Failing> smallest = Optional.empty();
         private boolean isFinal;
+        private volatile boolean hasStalled;
         private volatile String size = "first runs";
 
         private Found(Console console, Stages stages, String name, ScenarioDraft draft, Failure failure) {
@@ -110,7 +112,7 @@ final class FailureFiles {
                 Failing first = firstRun.get();
                 onSmaller(first);
                 if (!noShrink) {
-                    Shrinker.shrink(first, interruption, interruption::isWanted, this);
+                    unlessStalled(() -> Shrinker.shrink(first, interruption, interruption::isWanted, this));
                 }
             });
             Optional<Failing> best = finish();
@@ -123,10 +125,22 @@ final class FailureFiles {
                     next.build());
         }
 
+        /** Tries smaller scenarios. The failure itself is certain, so a stall only ends the attempts, and leaves the verdict alone. */
+        private <T> Optional<T> unlessStalled(Supplier<T> attempts) {
+            try {
+                return Optional.of(attempts.get());
+            } catch (StalledException e) {
+                hasStalled = true;
+                console.report("shrinking has stopped early, and " + file + " contains the smallest failure so far."
+                        + " In a smaller scenario, " + e.getMessage());
+                return Optional.empty();
+            }
+        }
+
         private Optional<ImmutableList<Section>> complete(Failing failing) {
-            Optional<String> neighbour = noShrink
+            Optional<String> neighbour = noShrink || hasStalled
                     ? Optional.empty()
-                    : reporting(() -> Shrinker.passingNeighbour(failing))
+                    : reporting(() -> unlessStalled(() -> Shrinker.passingNeighbour(failing)).flatMap(Function.identity()))
                             .flatMap(Function.identity())
                             .map(passing -> write(name + "-passes.yaml", passing.text()));
             EventColumns events = new EventColumns(failing.result(), failing.failure());

@@ -15,6 +15,7 @@ import dsim.scenarios.hunt.Minimizer;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
@@ -76,7 +77,7 @@ public final class Grading {
         return reused;
     }
 
-    /** The mark of a student; empty if a run was stopped. */
+    /** The mark of a student; empty if a run was stopped. If any run stalls, the student gets no result. */
     public Optional<Mark> mark(Submission submission, ImmutableSet<Variation> variations) {
         try {
             Mark mark = hunt(submission, variations, plan.seeds());
@@ -87,6 +88,8 @@ public final class Grading {
                 }
             }
             return Optional.of(explained(mark));
+        } catch (StalledException e) {
+            return Optional.of(Mark.of(submission, variations, List.of(), Optional.of(e)));
         } catch (RunStoppedException e) {
             return Optional.empty();
         }
@@ -147,6 +150,8 @@ public final class Grading {
     /**
      * The mark of the teacher's solution, without the variations that keep it from passing; empty if a run was stopped. If it does
      * not pass, no variation is the cause.
+     *
+     * @throws StalledException if a run stalls, since the variations for the whole class depend on this mark
      */
     public Optional<Mark> markReference(Submission reference, ImmutableSet<Variation> variations) {
         try {
@@ -197,6 +202,8 @@ public final class Grading {
             if (submission.lack().isEmpty()) {
                 hunt(submission, variations, seeds, runs);
             }
+        } catch (StalledException e) {
+            throw e; // the callers compare marks, and would blame a variation for it
         } catch (ProgramException e) {
             obstacle = Optional.of(e);
         }

@@ -14,6 +14,7 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.StalledException;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.schema.Quantity;
@@ -176,6 +177,7 @@ public final class Shrinker {
      *
      * @param events sees all events; may end a run
      * @param isOver whether to return what there is
+     * @throws StalledException if a program stalls; the listener has received the smallest scenario so far
      */
     public static Failing shrink(Failing first, TraceSink events, BooleanSupplier isOver, Listener listener) {
         Shrinker shrinker = new Shrinker(first, events, isOver, listener);
@@ -235,6 +237,8 @@ public final class Shrinker {
     static Optional<RunResult> tried(ScenarioDraft draft, Function<Scenario, RunResult> run) {
         try {
             return draft.compile().map(run);
+        } catch (StalledException e) {
+            throw e; // the machine may be the cause, so this says nothing about the draft
         } catch (ProgramException e) {
             return Optional.empty();
         }

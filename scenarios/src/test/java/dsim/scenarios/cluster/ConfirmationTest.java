@@ -19,7 +19,6 @@ import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,32 +67,13 @@ class ConfirmationTest {
         Files.writeString(directory.resolve("song"), "la");
         Files.writeString(directory.resolve("a.py"), "import os; assert " + assertion);
         Files.writeString(directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {a: {python: a.py}}}");
-        ParseResult reading = new ScenarioReader(AlgorithmRegistry.ofClassPath()).read("s.yaml", files(), Overrides.none());
+        ParseResult reading = new ScenarioReader(AlgorithmRegistry.ofClassPath()).read("s.yaml", ResourceLoader.folder(directory), Overrides.none());
         RunExecutor.Extract<RunSummary> summary = result -> RunSummary.of(result, 0);
         try (ClusterExecutor executor = new ClusterExecutor(new OneWorker(), directory, () -> false)) {
             return executor.run(reading.orThrow(), reading.definition().orElseThrow(), ImmutableList.of(Seed.of(1)), summary)
                     .get(0)
                     .outcome();
         }
-    }
-
-    private ResourceLoader files() {
-        return new ResourceLoader() {
-            @Override
-            public byte[] read(String name) throws IOException {
-                return Files.readAllBytes(directory.resolve(name));
-            }
-
-            @Override
-            public Optional<String> locate(String name) {
-                return ResourceLoader.folder(directory).locate(name);
-            }
-
-            @Override
-            public boolean allowsPrograms() {
-                return true;
-            }
-        };
     }
 
     @ParameterizedTest
