@@ -14,6 +14,7 @@ import dsim.scenarios.study.SweepReport.Run;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -37,12 +38,15 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                 isShown && failures.size() > LISTED_MAX
                         ? List.of(each(failures, ""), grouped(failures))
                         : List.of(each(failures, isShown ? "Runs that did not pass" : "")));
+        warnings(runs).ifPresent(sections::add);
+        return sections;
+    }
+
+    /** The most frequent warnings of the runs; empty if there are none. */
+    static Optional<Section> warnings(List<Run> runs) {
         ImmutableList<String> warnings =
                 RunWarnings.of(runs.stream().map(run -> run.summary().warnings()));
-        if (!warnings.isEmpty()) {
-            sections.add(new Paragraphs("runWarnings", "Warnings", warnings));
-        }
-        return sections;
+        return warnings.isEmpty() ? Optional.empty() : Optional.of(new Paragraphs("runWarnings", "Warnings", warnings));
     }
 
     /** The first failed run, or else the first vacuous one. */

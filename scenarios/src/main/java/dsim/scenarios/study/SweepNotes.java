@@ -9,8 +9,11 @@ import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.reports.stats.MeanInterval;
 import dsim.scenarios.model.RunMetrics;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.study.SweepReport.Point;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -59,6 +62,26 @@ final class SweepNotes {
             notes.add("Client requests of all runs: " + Requests.summary(outcome -> requests(points, outcome)) + ".");
         }
         return new Paragraphs("notes", "Notes", notes.build());
+    }
+
+    /** Names the first point whose runs stop before all nodes have started; empty if there is none. */
+    static String lateNodes(SweepPlan plan) {
+        for (SweepPoint point : plan.points()) {
+            Scenario scenario = point.scenario();
+            long late = scenario.stop().at().map(end -> startsAfter(scenario, end)).orElse(0L);
+            if (late > 0) {
+                return (plan.points().size() == 1 ? "The" : "At " + point.label() + ", the") + " runs stop before "
+                        + Numbers.counted(late, "node") + " can start, so they measure a smaller system. Choose a later stop.at.";
+            }
+        }
+        return "";
+    }
+
+    private static long startsAfter(Scenario scenario, Duration end) {
+        return scenario.groups().stream()
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                .filter(start -> start.compareTo(end) > 0)
+                .count();
     }
 
     /** Says at which points some metrics have no value in some runs; empty if they always have one. */

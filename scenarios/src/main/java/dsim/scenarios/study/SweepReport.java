@@ -204,7 +204,7 @@ public final class SweepReport {
                 title(), result.outcome(), summary(), sections.build(), Optional.of(data()), ImmutableList.of());
     }
 
-    /** The first metric in words, the means of the first few, and the first run that did not pass. */
+    /** The first metric in words, the means of the first few, and the first run that did not pass or else the warnings. */
     private Answer answer() {
         Table.Columns<Point> means = table("", "Means, with 95 % intervals", points, point -> point)
                 .numbers(
@@ -219,6 +219,7 @@ public final class SweepReport {
         SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
                         trend(shown.get(0)),
+                        SweepNotes.lateNodes(result.plan()),
                         untestedPoint(),
                         failures.untested(runs()),
                         result.outcomes().leftOutSentence(),
@@ -226,7 +227,9 @@ public final class SweepReport {
                                 points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
                         result.plan().seeds().hint())
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
-        return result.outcome() == Status.PASS ? answer : answer.showing(failures.first(runs()));
+        return result.outcome() == Status.PASS
+                ? SweepFailures.warnings(runs()).map(answer::showing).orElse(answer)
+                : answer.showing(failures.first(runs()));
     }
 
     /** Names the first point at which random faults have left too few runs with evidence; empty if there is none. */

@@ -123,6 +123,14 @@ class ProgramOverlayIT {
     }
 
     @Test
+    void warnsOnceOfManyWrongValuesAlsoInAShortSweep() throws IOException {
+        peers(3, "print('add nobody', n)", "", "");
+
+        assertEquals(1, run("s.yaml").get("warnings").valueStream().filter(each -> each.asString().contains("nobody")).count());
+        lab.dsim("sweep s.yaml --seeds 1 --brief").assertSays(0, "link: nobody 1");
+    }
+
+    @Test
     void leavesTheOverlayToActorsWithoutARule() throws IOException {
         lab.write("idle.py", "");
         String programs = "stop: {at: 9s}\nnodes:\n  p: {python: idle.py}\n";

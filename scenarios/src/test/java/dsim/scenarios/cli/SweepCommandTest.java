@@ -57,6 +57,15 @@ class SweepCommandTest {
     }
 
     @Test
+    void namesThePointWhoseLastNodesNeverStart() throws IOException {
+        Files.writeString(directory.resolve("late.yaml"), "{stop: {at: 2500ms}, nodes: {p: {run: bully, start: {every: 1s}}}}");
+
+        Shell.in(directory)
+                .run("sweep", "late.yaml", "--vary", "nodes.p.count=3,5", "--seeds", "1", "--brief")
+                .assertSays(0, "nodes.p.count=5, the runs stop before 2 nodes");
+    }
+
+    @Test
     void countsTheRunsInWhichACheckHasNoVerdict() {
         String late = "stop.at=3001ms";
 

@@ -10,6 +10,7 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.WatchRule;
 import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class LinkReports {
 
     private final List<ProgramNode> programs;
     private final Map<String, String> nodesByIdentity = new HashMap<>();
+    private final Map<WatchRule.Key, String> firstIgnored = new EnumMap<>(WatchRule.Key.class);
 
     /** The links that each process has reported. A rule for messages repeats them often, but the trace needs each only once. */
     private final SetMultimap<String, String> reported = LinkedHashMultimap.create();
@@ -83,9 +85,10 @@ final class LinkReports {
         return unknown.get(node.name()).stream().findFirst();
     }
 
-    static String warning(WatchRule.Key key, String value) {
-        return "'" + key + ": " + Ascii.truncate(value, QUOTED, "...")
-                + "' was ignored, because it is not the name, id, address or port of one node";
+    /** Words the warning about a value. A wrong pattern spoils all values, so all nodes share one warning that quotes the first. */
+    String warning(WatchRule.Key key, String value) {
+        return "values that are not the name, id, address or port of one node were ignored. The first was '" + key + ": "
+                + Ascii.truncate(firstIgnored.computeIfAbsent(key, any -> value), QUOTED, "...") + "'";
     }
 
     private Optional<String> find(ProgramNode reporter, Host host, String value) {

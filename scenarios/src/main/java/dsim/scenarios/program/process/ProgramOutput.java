@@ -43,7 +43,7 @@ final class ProgramOutput {
             run.links().link(node, machine, link.node());
         } else if (fact instanceof ProgramObservation.Unlinked link) {
             if (!run.links().unlink(node, machine, link.node())) {
-                run.warn(node, LinkReports.warning(WatchRule.Key.UNLINK, link.node()));
+                run.warn(node, run.links().warning(WatchRule.Key.UNLINK, link.node()));
             }
         } else {
             machine.emit(fact);
@@ -65,7 +65,7 @@ final class ProgramOutput {
     }
 
     void onEndOfRun() {
-        run.links().onEndOfRun(node, machine).ifPresent(value -> run.warn(node, LinkReports.warning(WatchRule.Key.LINK, value)));
+        run.links().onEndOfRun(node, machine).ifPresent(value -> run.warn(node, run.links().warning(WatchRule.Key.LINK, value)));
     }
 
     /**
