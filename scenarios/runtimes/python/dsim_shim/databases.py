@@ -14,12 +14,13 @@ from builtins import id as address_of
 from collections.abc import Callable
 from typing import Any
 
-from . import clock, disk, entropy, files, locks, native, reports, scheduler, timestamps
+from . import clock, disk, entropy, files, locks, native, reports, scheduler, syncs, timestamps
 from .patching import after_import, replace, replace_in_c_class
 
 _COMPANIONS = ("-wal", "-shm", "-journal")
 _UNIX_EPOCH_JULIAN_MILLIS = 210_866_760_000_000
 _CANNOT_OPEN = 14
+_METHODS, _X_SYNC = 19, 5
 
 _FUNCTIONS = (
     "xOpen", "xDelete", "xAccess", "xFullPathname", "xDlOpen", "xDlError", "xDlSym", "xDlClose", "xRandomness",
@@ -90,7 +91,35 @@ def _replace_functions(find_table: Any) -> None:
         for name, function in functions.items():
             if name != "xFullPathname" or c.string_at(table.zName).startswith(b"unix"):
                 setattr(table, name, c.cast(function, pointer))
+        if syncs.is_on and c.string_at(table.zName).startswith(b"unix"):
+            _announce_syncs(table)
         table = table.pNext and type(table).from_address(table.pNext)
+
+
+def _announce_syncs(table: Any) -> None:
+    """Each file gets a copy of its methods (https://sqlite.org/c3ref/io_methods.html) with another `xSync`."""
+    c = native.ctypes
+    open_function = c.CFUNCTYPE(c.c_int, c.c_void_p, c.c_void_p, c.c_void_p, c.c_int, c.c_void_p)
+    real_open, methods_type = open_function(table.xOpen), c.c_void_p * _METHODS
+    paths: dict[int, bytes | None] = {}
+    copies: dict[int, Any] = {}
+
+    def on_sync(file: int, _flags: int) -> int:
+        with contextlib.suppress(OSError):
+            syncs.in_native_code(paths[file] or b"")
+        return 0
+
+    def on_open(this: int, name: int | None, file: int, flags: int, flags_out: int) -> int:
+        status, methods = real_open(this, name, file, flags, flags_out), c.c_void_p.from_address(file)
+        if methods.value:
+            copy = copies.setdefault(methods.value, methods_type(*methods_type.from_address(methods.value)))
+            copy[_X_SYNC], paths[file] = c.cast(sync, c.c_void_p), c.c_char_p(name).value
+            methods.value = c.addressof(copy)
+        return int(status)
+
+    sync, open_file = c.CFUNCTYPE(c.c_int, c.c_void_p, c.c_int)(on_sync), open_function(on_open)
+    _callbacks.extend((sync, open_file))
+    table.xOpen = c.cast(open_file, c.c_void_p)
 
 
 def _redirect_connect(sqlite: Any) -> None:
@@ -104,6 +133,8 @@ def _redirect_connect(sqlite: Any) -> None:
 
     def on_disk(database: Any, *args: Any, **options: Any) -> Any:
         name = os.fsdecode(database)
+        if syncs.is_on:
+            reports.unsupported("SQLite at a power loss with this build of Python")
         if name.startswith("file:"):
             reports.unsupported("sqlite3.connect with a URI")
         reports.warn("with this build of Python, SQLite has the real clock: the run may not replay")

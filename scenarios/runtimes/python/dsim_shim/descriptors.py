@@ -157,6 +157,8 @@ def _fcntl_of_file(descriptor: int, command: int, argument: Any = 0) -> Any:
     if command in _LOCKING:
         at_once = _LOCKING[command]
         return locks.acquire(descriptor, lambda _: real_fcntl(descriptor, at_once, argument), waits=at_once != command)
+    if command == getattr(fcntl, "F_FULLFSYNC", None):
+        os.fsync(descriptor)  # so that the data survives a power loss
     if command not in _HARMLESS_COMMANDS:
         reports.unsupported(f"fcntl.fcntl with command {command}")
     result = real_fcntl(descriptor, command, argument)

@@ -10,6 +10,7 @@ import contextlib
 import os
 import stat as modes
 from builtins import open as real_open
+from collections.abc import Callable
 from os import chmod, link, listdir, lstat, mkdir, readlink, stat, symlink, unlink, utime
 
 ORIGINAL_NANOS = 946_684_800 * 10**9
@@ -31,6 +32,9 @@ top = ""
 """The real directory that holds the views. Beside them it has a link to each copy: see `copy_of`."""
 
 _views: dict[str, str] = {}
+
+copy_listeners: list[Callable[[str], None]] = []
+"""They get the real path of each new copy of a user's file."""
 
 
 def mount(directory: str, working_directory: str, *, shared: bool) -> None:
@@ -101,6 +105,8 @@ def _copy(original: str, path: str) -> None:
             copy.writelines(iter(lambda: source.read(1 << 20), b""))
     status, kept = stat(original), _record("copy", inode(stat(path)))
     chmod(path, modes.S_IMODE(status.st_mode) | modes.S_IWUSR)
+    for listener in copy_listeners:
+        listener(path)
     with contextlib.suppress(OSError):  # two names of one file, or a file system without hard links
         link(path, kept)
         symlink(kept, copy_of(inode(status)))

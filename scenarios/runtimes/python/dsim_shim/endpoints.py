@@ -35,6 +35,15 @@ _FAILURES = {
 has_buffers = True
 """Whether a send buffer can fill. With the simple model of TCP, none does."""
 
+KEEP_ALIVE_OPTIONS = (
+    (SOL_SOCKET, _socket.SO_KEEPALIVE),
+    (_socket.IPPROTO_TCP, getattr(_socket, "TCP_KEEPIDLE", 0x10)),  # macOS calls it TCP_KEEPALIVE
+    (_socket.IPPROTO_TCP, _socket.TCP_KEEPINTVL),
+    (_socket.IPPROTO_TCP, _socket.TCP_KEEPCNT),
+)
+
+has_keep_alive = False
+
 is_edition_4 = False
 """Whether the buffer of datagrams can fill, and a connection has all options of its listener."""
 
@@ -158,6 +167,12 @@ class Endpoint:
             self.room = min(self.room, BUFFER_MIN[SO_SNDBUF])
             channel.send("buffers", self.number, *sizes)
 
+    def report_keep_alive(self) -> None:
+        if has_keep_alive and self.number and KEEP_ALIVE_OPTIONS[0] in self.options:
+            values = (self.options.get(option, 0) for option in KEEP_ALIVE_OPTIONS)
+            numbers = (each if isinstance(each, int) else int.from_bytes(each[:4], sys.byteorder) for each in values)
+            channel.send("keepalive", self.number, *(min(abs(number), 32767) for number in numbers))
+
     def has_lost_twin(self) -> bool:
         return self.twin is not None and not self.twin.references
 
@@ -194,6 +209,7 @@ class Endpoint:
         self.number, self.local = number, (address[0], int(reply))
         _bound[number] = self
         self.report_buffers()
+        self.report_keep_alive()
 
     def _versions(self) -> str:
         if self.family != _socket.AF_INET6:

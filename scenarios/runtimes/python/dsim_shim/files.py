@@ -16,7 +16,7 @@ from os import chdir, listdir, stat
 from os import open as real_os_open
 from typing import Any
 
-from . import disk, endpoints, originals, pipes, reports, terminal, timestamps
+from . import disk, endpoints, originals, pipes, reports, syncs, terminal, timestamps
 from .patching import after_import, extend, hide, replace
 
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
@@ -83,6 +83,7 @@ def _os_open(path: Any, flags: int, mode: int = 0o666, **options: Any) -> Any:
     originals.on_open(descriptor, name, real)
     if is_changing:
         timestamps.add_writer(descriptor, real, opened_nanos)
+        syncs.on_open(descriptor, flags)
     return descriptor
 
 

@@ -38,6 +38,7 @@ from . import (
     signals,
     slack,
     stuck,
+    syncs,
     terminal,
     threads,
 )
@@ -94,6 +95,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], shared=setup["shared"])
     confinement.start((setup["disk"], setup["stacks"], loader.cache))
+    syncs.is_on = setup["syncs"]
     endpoints.has_buffers = setup["buffers"]
     clock.restarted_nanos = int(setup["restarted"])
     scheduler.start(int(setup["seed"]), _on_idle)
@@ -116,6 +118,9 @@ def _prepare(setup: dict[str, Any]) -> None:
         debugging.start()
     if setup["edition"] >= 5:
         grpc_import.start()
+        endpoints.has_keep_alive = True
+    if syncs.is_on:
+        syncs.start()
 
 
 def _run_main(setup: dict[str, Any]) -> int:

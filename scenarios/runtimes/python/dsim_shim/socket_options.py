@@ -50,6 +50,8 @@ def _has_no_effect(name: str, value: int | bytes) -> bool:
 
 
 def on_set(level: int, option: int, value: int | bytes) -> None:
+    if endpoints.has_keep_alive and (level, option) in endpoints.KEEP_ALIVE_OPTIONS:
+        return
     name = _name(level, option)
     if endpoints.is_edition_4 and name not in _warned and not _has_no_effect(name, value):
         _warned.add(name)

@@ -444,6 +444,8 @@ class Socket:
         socket_options.on_set(level, option, self._dsim_endpoint.options[level, option])
         if (level, option) in endpoints.BUFFER_OPTIONS:
             self._dsim_endpoint.report_buffers()
+        elif (level, option) in endpoints.KEEP_ALIVE_OPTIONS:
+            self._dsim_endpoint.report_keep_alive()
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
             self._dsim_endpoint.groups.add(_socket.inet_ntoa(_bytes(value)[:4]))
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_DROP_MEMBERSHIP):

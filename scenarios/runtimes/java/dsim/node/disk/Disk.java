@@ -44,6 +44,9 @@ public final class Disk {
 
     private static final Set<Path> CHANGED = new LinkedHashSet<>();
 
+    /** Whether the node may lose power. */
+    public static boolean announcesSyncs;
+
     /** Null while the JVM boots. */
     private static @Nullable Disk mounted;
 
@@ -250,6 +253,9 @@ public final class Disk {
         }
         link.toFile().setLastModified(ORIGINAL_MILLIS);
         Files.setLastModifiedTime(parent, parentChanged);
+        if (announcesSyncs && Files.isRegularFile(link)) {
+            Syncs.announce("SYNC_AT_ONCE", Syncs.inode(link));
+        }
     }
 
     /** Whether a real path without links leads to a file or directory of the node. */

@@ -43,6 +43,7 @@ public final class NioFiles {
 
     private static boolean isReading;
     private static boolean isOpening;
+    private static int openFlags;
     private static boolean changesAttributes;
 
     private NioFiles() {}
@@ -73,6 +74,7 @@ public final class NioFiles {
     public static void beforeOpening(Path path, int flags) {
         isReading = (flags & ACCESS_MODE) == 0 && !changesAttributes;
         isOpening = true;
+        openFlags = flags;
         changesAttributes = false;
     }
 
@@ -95,6 +97,7 @@ public final class NioFiles {
         Access access = Access.latest();
         if (access != null && access.isChange()) {
             FileOutput.onOpen(descriptor, access);
+            Syncs.onOpen(descriptor, (openFlags & Syncs.O_TRUNC) != 0, (openFlags & Syncs.O_DSYNC) != 0);
         } else if (access != null) {
             access.onRead();
         }

@@ -1,6 +1,7 @@
 package dsim.node.net;
 
 import dsim.node.Channel;
+import dsim.node.Edition;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -122,6 +123,7 @@ public abstract class Endpoint extends Descriptor {
         local = new InetSocketAddress(Names.parse(ip.getHostAddress()), Integer.parseInt(reply));
         register(lastNumber);
         onBuffersChanged();
+        onKeepAliveChanged();
     }
 
     /** Called when the socket has been bound, or an option has changed. */
@@ -131,6 +133,29 @@ public abstract class Endpoint extends Descriptor {
         if (number != 0 && !(send.equals(0) && receive.equals(0)) && (isEdition4 || this instanceof TcpSocket)) {
             Channel.send("buffers", number, send, receive);
         }
+    }
+
+    /** Tells dsim the options of keep-alive, if the socket is bound and the program has turned it on or off. */
+    final void onKeepAliveChanged() {
+        if (Edition.isAtLeast(5) && number != 0 && !option("SO_KEEPALIVE").equals(0)) {
+            Channel.send(
+                    "keepalive",
+                    number,
+                    isOn(StandardSocketOptions.SO_KEEPALIVE) ? 1 : 0,
+                    option("TCP_KEEPIDLE"),
+                    option("TCP_KEEPINTERVAL"),
+                    option("TCP_KEEPCOUNT"));
+        }
+    }
+
+    /** The value of an option, or 0 if it is not set. It goes by name, because the module {@code jdk.net} is not visible here. */
+    private Object option(String name) {
+        for (Map.Entry<SocketOption<?>, Object> each : options.entrySet()) {
+            if (each.getKey().name().equals(name)) {
+                return each.getValue();
+            }
+        }
+        return 0;
     }
 
     final boolean isOn(SocketOption<Boolean> option) {

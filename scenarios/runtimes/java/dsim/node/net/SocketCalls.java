@@ -3,6 +3,7 @@ package dsim.node.net;
 import static dsim.node.Hook.Place.BODY;
 import static java.util.Objects.requireNonNull;
 
+import dsim.node.Edition;
 import dsim.node.Hook;
 import dsim.node.PrivateField;
 import dsim.node.Reports;
@@ -131,6 +132,8 @@ public final class SocketCalls {
         SocketOptions.onSet(option, value);
         if (isSize) {
             endpoint.onBuffersChanged();
+        } else if (option.name().contains("_KEEP")) {
+            endpoint.onKeepAliveChanged();
         }
     }
 
@@ -143,6 +146,9 @@ public final class SocketCalls {
             case "SO_RCVBUF" -> isStream ? RECEIVE_BUFFER_BYTES : DATAGRAM_BUFFER_BYTES;
             case "SO_SNDBUF" -> isStream ? SEND_BUFFER_BYTES : DATAGRAM_BUFFER_BYTES;
             case "SO_LINGER" -> -1;
+            case "TCP_KEEPIDLE" -> Edition.isAtLeast(5) ? 7200 : 0;
+            case "TCP_KEEPINTERVAL" -> Edition.isAtLeast(5) ? 75 : 0;
+            case "TCP_KEEPCOUNT" -> Edition.isAtLeast(5) ? 9 : 0;
             case "IP_MULTICAST_TTL" -> 1;
             case "IP_MULTICAST_LOOP" -> true;
             default -> option.type() == Boolean.class ? false : 0;

@@ -1,5 +1,6 @@
 package dsim.node.net;
 
+import dsim.node.Edition;
 import dsim.node.Reports;
 import java.net.SocketOption;
 
@@ -19,6 +20,7 @@ final class SocketOptions {
         return switch (name) {
             case "SO_BROADCAST", "SO_RCVBUF", "SO_REUSEADDR", "SO_REUSEPORT", "SO_SNDBUF" -> true;
             case "SO_KEEPALIVE", "SO_OOBINLINE", "TCP_NODELAY", "TCP_QUICKACK", "IP_MULTICAST_TTL", "IP_TOS" -> true;
+            case "TCP_KEEPIDLE", "TCP_KEEPINTERVAL", "TCP_KEEPCOUNT" -> Edition.isAtLeast(5);
             case "SO_LINGER" -> (Integer) value <= 0;
             case "IP_MULTICAST_LOOP" -> value.equals(true);
             default -> value.equals(false);

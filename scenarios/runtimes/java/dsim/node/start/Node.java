@@ -50,6 +50,7 @@ public final class Node {
         Reports.start(setup.list("classes"), setup.text("cwd"), setup.text("cache"));
         Names.start(setup.text("host"), setup.text("ip"));
         Disk.mount(setup.text("disk"), setup.text("cwd"), setup.isTrue("shared"), setup.text("cache"));
+        Disk.announcesSyncs = setup.isTrue("syncs");
         Terminal.start();
         System.setProperty("java.class.path", ".");
         Uncaught.start(setup.list("hidden"));

@@ -39,7 +39,7 @@ public final class TraceEvent {
         DISCONNECT,
         /** A node closes a connection. Subject: the peer's address. */
         CLOSE,
-        /** A node crashes. */
+        /** A node crashes. If it has lost power, the subject is {@code FaultKind.POWER_LOSS}. */
         CRASH,
         /** A node is paused. */
         PAUSE,

@@ -55,7 +55,7 @@ function sentence(run, event) {
     case 'storage': return `${node} uses its storage: ${inPlainWords(run, event)}`;
     case 'action': return `a client requests at ${node}: ${inPlainWords(run, event)}`;
     case 'start': return `${node} starts`;
-    case 'crash': return `${node} crashes`;
+    case 'crash': return `${node} ${inPlainWords(run, event) === 'power-loss' ? 'loses power' : 'crashes'}`;
     case 'pause': return `${node} is paused`;
     case 'resume': return `${node} resumes`;
     default: return `${node}: ${kind} ${inPlainWords(run, event)}`;

@@ -26,6 +26,7 @@ import dsim.scenarios.explore.ExplorationReport;
 import dsim.scenarios.explore.Search;
 import dsim.scenarios.explore.UnexplorableException;
 import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
@@ -100,6 +101,13 @@ final class ExploreCommand implements Callable<Integer> {
         ParseResult reading = new ScenarioSource(console).valid(nameOrFile, set.overrides(console, Optional.empty()));
         failures.check(console, reading);
         Scenario scenario = reading.orThrow();
+        if (faults.isEmpty()
+                && scenario.chaos()
+                        .filter(chaos -> chaos.kinds().contains(Chaos.Kind.POWER_LOSS))
+                        .isPresent()) {
+            throw new UsageException("'explore' cannot place the power losses that 'chaos' names. Use 'dsim hunt' for"
+                    + " them, or choose other kinds with --faults");
+        }
         Bounds bounds = Bounds.of(
                 scenario, faults.map(ExploreCommand::kinds), window.map(text -> window(text, scenario)), !noEarlyEnds);
         try (Interruption interruption = new Interruption(console)) {

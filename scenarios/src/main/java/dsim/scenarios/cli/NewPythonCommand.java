@@ -31,6 +31,7 @@ final class NewPythonCommand implements Callable<Integer> {
                     .put("subscriber", "subscriber.py")
                     .put("mutex", "mutex.py")
                     .putAll(GOSSIP, "seed.py", "peer.py", "config.txt")
+                    .putAll("journal", "store.py", "client.py")
                     .putAll("store", "replica.py", "client.py")
                     .build();
 
@@ -43,7 +44,7 @@ final class NewPythonCommand implements Callable<Integer> {
             names = "--example",
             paramLabel = "LAB",
             description = {
-                "bully, berkeley, subscriber, mutex, store or gossip (default: bully).",
+                "bully, berkeley, subscriber, mutex, store, journal or gossip (default: bully).",
                 "For teachers: assignment-bully, assignment-gcd, assignment-forex or assignment-bitcoin."
             })
     private String example = "bully";

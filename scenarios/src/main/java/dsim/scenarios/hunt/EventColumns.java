@@ -7,6 +7,7 @@ import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Numbers;
+import dsim.fault.FaultKind;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.EventText;
@@ -186,7 +187,10 @@ public final class EventColumns implements TraceSink {
             case OBSERVATION -> add(event, message, "", type, false);
             case START, CRASH, PAUSE, RESUME -> {
                 if (event.timeNanos() > 0) {
-                    add(event, message, event.kind().name().toLowerCase(Locale.ROOT), "", false);
+                    String verb = event.subject() instanceof FaultKind cause
+                            ? cause.toString()
+                            : event.kind().name().toLowerCase(Locale.ROOT);
+                    add(event, message, verb, "", false);
                 }
             }
             default -> {}

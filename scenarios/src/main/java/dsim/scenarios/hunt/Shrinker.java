@@ -333,7 +333,7 @@ public final class Shrinker {
                                 path + "partition",
                                 "{blocks: " + Lists.transform(effect.parts(), Shrinker::names) + "}"));
             }
-            for (String kind : ImmutableList.of("crash", "pause")) {
+            for (String kind : ImmutableList.of("crash", "power-loss", "pause")) {
                 if (has(fault, kind) && !effect.nodes().isEmpty()) {
                     fails(best.draft().with(path + kind, target(effect.nodes())));
                 }

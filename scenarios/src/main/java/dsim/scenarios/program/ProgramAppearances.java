@@ -79,6 +79,8 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         } else if (observation instanceof Property.Released released) {
             facts.locks.remove(released.lock());
             return " has " + observation;
+        } else if (observation instanceof ProgramObservation.Unsynced) {
+            return " " + observation;
         } else if (observation instanceof ProgramObservation.Raised) {
             facts.hasRaised = true;
             return " raised " + observation;

@@ -3,6 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
+import dsim.fault.FaultKind;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.schema.Quantity;
@@ -111,7 +112,7 @@ public final class EventText {
             case OBSERVATION -> node + " reported " + subject;
             case ACTION -> "a client requested at " + node + ": " + subject;
             case START -> node + " started";
-            case CRASH -> node + " crashed";
+            case CRASH -> node + (event.subject() == FaultKind.POWER_LOSS ? " lost power" : " crashed");
             case PAUSE -> node + " was paused";
             case RESUME -> node + " resumed";
             case FAULT -> "the fault '" + subject + "' began";

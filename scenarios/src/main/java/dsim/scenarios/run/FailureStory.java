@@ -41,6 +41,7 @@ public final class FailureStory {
     private static final String LINES = "linesBeforeFailure";
 
     private static final int FAULTS_MAX = 8;
+    private static final int LOSSES_MAX = 6;
     private static final int ROLES_MAX = 5;
     private static final int OPERATIONS_MAX = 12;
     private static final int NODES_MAX = 4;
@@ -147,6 +148,7 @@ public final class FailureStory {
                 "events of faults"));
         moments.addAll(
                 latest(new RunStory(result).listedRoles().stream().map(Moment::new), ROLES_MAX, "changes of roles"));
+        moments.addAll(latest(lostData(), LOSSES_MAX, "effects of power losses"));
         moments.sort(IN_ORDER);
         return moments.isEmpty()
                 ? Optional.empty()
@@ -189,6 +191,18 @@ public final class FailureStory {
                         && event.timeNanos() == nanos
                         && event.subject().equals(line.entry().text()))
                 .findFirst();
+    }
+
+    /** The data that power losses have taken. Harmless power losses are listed only if all of them were harmless. */
+    private Stream<Moment> lostData() {
+        List<TraceEvent> effects = changes.stream()
+                .filter(event -> event.subject() instanceof ProgramObservation.Unsynced)
+                .toList();
+        List<TraceEvent> harmful = effects.stream()
+                .filter(event -> !event.subject().equals(ProgramObservation.Unsynced.NOTHING))
+                .toList();
+        return (harmful.isEmpty() ? effects : harmful)
+                .stream().map(event -> new Moment(event, event.node().host() + " " + event.subject()));
     }
 
     private Stream<Moment> recoveries() {

@@ -46,6 +46,7 @@ final class ProgramRun implements TraceSink {
     private final LocalTraffic traffic = new LocalTraffic();
     private final List<Duty> duties = new ArrayList<>();
     private final LastLines lastLines = new LastLines();
+    private final LostData lostData = new LostData();
     private boolean hasRaised;
 
     /** How many lines and messages a checker gets. */
@@ -94,6 +95,7 @@ final class ProgramRun implements TraceSink {
     public void on(TraceEvent event) {
         activity +=
                 event.kind() == TraceEvent.Kind.SEND || event.subject() instanceof ProgramObservation.Output ? 1 : 0;
+        lostData.on(event);
         hasRaised |= event.subject() instanceof ProgramObservation.Raised;
         if (hasChecker && event.subject() instanceof ProgramObservation.Output output) {
             lines.add(new Checker.Line(event.timeNanos(), event.node().host(), output.line()));
@@ -128,6 +130,12 @@ final class ProgramRun implements TraceSink {
         if (result.scenario().claims().size() == 1) { // only the check that every scenario with programs has
             sections.addAll(lastLines.sections());
         }
+        lostData.section().ifPresent(lost -> {
+            sections.add(lost);
+            if (FailureStory.shortFormIn(result).isEmpty()) { // otherwise the story names the lost data
+                sections.add(Answer.of().showing(lost));
+            }
+        });
         if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
             Section line = new Paragraphs(
                     "notVaried",

@@ -137,9 +137,8 @@ class OneNetworkIT {
                 "p.py:3: the socket option TCP_CORK",
                 "p.py:4: the socket option SO_RCVLOWAT",
                 "p.py:7: the socket option SO_LINGER",
-                "Main.java:2: the socket option SO_LINGER",
-                "Main.java:2: the socket option TCP_KEEPCOUNT");
-        assertThat(said.out()).doesNotContain("NODELAY", "KEEPALIVE", "REUSEADDR", "KEEPIDLE");
+                "Main.java:2: the socket option SO_LINGER");
+        assertThat(said.out()).doesNotContain("NODELAY", "KEEPALIVE", "REUSEADDR", "KEEPIDLE", "KEEPCOUNT");
     }
 
     @Test

@@ -352,6 +352,12 @@ public final class Flow {
         return (int) Math.max(0, freeBytes());
     }
 
+    /** The time since which no segment has been waiting for its acknowledgement; the present time if one is waiting. */
+    public long idleSince() {
+        takeAcknowledgements();
+        return inFlight.isEmpty() ? lastAcknowledgedAt : connection.now();
+    }
+
     private long freeBytes() {
         return sendBuffer - (unsent.written() - acknowledgedBytes);
     }

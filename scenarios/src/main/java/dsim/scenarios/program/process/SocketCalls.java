@@ -133,6 +133,16 @@ final class SocketCalls {
         untracedHost.setBuffers(socket(words), Integer.parseInt(words.get(1)), Integer.parseInt(words.get(2)));
     }
 
+    /** The process has set an option of keep-alive. Not traced. */
+    void setKeepAlive(List<String> words) {
+        untracedHost.setKeepAlive(
+                socket(words),
+                !words.get(1).equals("0"),
+                Integer.parseInt(words.get(2)),
+                Integer.parseInt(words.get(3)),
+                Integer.parseInt(words.get(4)));
+    }
+
     /**
      * A warning for each peer that keeps the process from sending at the end of the run.
      *

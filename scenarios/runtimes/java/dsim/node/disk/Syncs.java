@@ -1,0 +1,104 @@
+package dsim.node.disk;
+
+import static dsim.node.Hook.Place.BODY;
+import static dsim.node.Hook.Place.CALL;
+import static dsim.node.Hook.Place.ENTRY;
+import static dsim.node.Hook.Place.RETURN;
+
+import dsim.node.Channel;
+import dsim.node.Clock;
+import dsim.node.Hook;
+import dsim.node.PrivateField;
+import dsim.node.Scheduler;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.SyncFailedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Tells dsim what the program makes durable. See {@code DurableDisk}. */
+public final class Syncs {
+
+    /** The values of Linux. {@code O_SYNC} includes {@code O_DSYNC}. */
+    static final int O_TRUNC = 0x200;
+
+    static final int O_DSYNC = 0x1000;
+
+    private static final int RWS_OR_RWD = 4 | 8;
+    private static final String FILES = "sun/nio/ch/FileDispatcherImpl.";
+    private static final String UNIX_FILES = "sun/nio/ch/UnixFileDispatcherImpl.";
+
+    /** The inode of each mapping, whose file may be closed by now. */
+    private static final Map<FileDescriptor, Object> MAPPED = new WeakHashMap<>();
+
+    private Syncs() {}
+
+    private static boolean isOn() {
+        return Disk.announcesSyncs && Disk.isActive();
+    }
+
+    static Object inode(Path real) {
+        return Disk.apply(disk -> Long.toUnsignedString((Long) Files.getAttribute(real, "unix:ino")));
+    }
+
+    private static Object inode(int descriptor) {
+        return inode(Path.of("/dev/fd/" + descriptor));
+    }
+
+    /** dsim answers how many milliseconds the disk is still busy. */
+    static void announce(String kind, Object inode) {
+        for (long millis; (millis = Long.parseLong(Channel.askAhead("sync", kind, inode))) > 0; ) {
+            Scheduler.await(() -> false, Clock.afterMillis(millis));
+        }
+    }
+
+    static void onOpen(int descriptor, boolean truncates, boolean writesThrough) {
+        if (isOn() && (truncates || writesThrough)) {
+            announce(writesThrough ? "OPEN_SYNCHRONOUS" : "OPEN_TRUNCATING", inode(descriptor));
+        }
+    }
+
+    @Hook(at = RETURN, of = "java/io/FileOutputStream.open", withThis = true)
+    public static void afterOpening(FileOutputStream stream, String path, boolean appends) throws IOException {
+        onOpen(PrivateField.DESCRIPTOR_NUMBER.getInt(stream.getFD()), !appends, false);
+    }
+
+    @Hook(at = RETURN, of = "java/io/RandomAccessFile.open", withThis = true)
+    public static void afterOpening(RandomAccessFile file, String path, int mode) throws IOException {
+        onOpen(PrivateField.DESCRIPTOR_NUMBER.getInt(file.getFD()), false, (mode & RWS_OR_RWD) != 0);
+    }
+
+    @Hook(at = ENTRY, of = FILES + "force|" + UNIX_FILES + "force")
+    public static void beforeForce(FileDescriptor descriptor) {
+        if (isOn() && descriptor.valid()) {
+            announce("SYNC", inode(PrivateField.DESCRIPTOR_NUMBER.getInt(descriptor)));
+        }
+    }
+
+    @Hook(at = CALL, of = "java/io/FileDescriptor.sync", in = Hook.PROGRAMS)
+    public static void sync(FileDescriptor descriptor) throws SyncFailedException {
+        beforeForce(descriptor);
+        descriptor.sync();
+    }
+
+    @Hook(at = BODY, of = FILES + "duplicateForMapping|" + UNIX_FILES + "duplicateForMapping")
+    public static FileDescriptor forMapping(FileDescriptor file) {
+        FileDescriptor mapping = new FileDescriptor();
+        if (isOn()) {
+            MAPPED.put(mapping, inode(PrivateField.DESCRIPTOR_NUMBER.getInt(file)));
+        }
+        return mapping;
+    }
+
+    @Hook(at = ENTRY, of = "java/nio/MappedMemoryUtils.force")
+    public static void beforeMappedForce(@Nullable FileDescriptor mapping) {
+        if (isOn() && MAPPED.containsKey(mapping)) {
+            announce("SYNC", MAPPED.get(mapping));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dsim.scenarios.program.process;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.google.common.collect.Iterables;
+import dsim.random.Rng;
+import dsim.scenarios.program.ProgramObservation.Unsynced;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One file of a {@link DurableDisk}, under any name, with the content that is safe. The file is kept open, so that it can be read
+ * after its removal, and so that no other file gets its inode number.
+ */
+final class DurableFile implements DiskEntry {
+
+    /** The part of its unsynced changes that a file keeps. */
+    enum Kept {
+        NONE,
+        SOME,
+        ALL
+    }
+
+    /** Copying a file of this size takes less than a millisecond. */
+    private static final long SMALL_BYTES = 1 << 20;
+
+    private final FileChannel file;
+    private final Set<PosixFilePermission> permissions;
+    private FileContent safe = FileContent.EMPTY;
+
+    /** The time that was left until the power loss when the content was copied. */
+    private long leftAtCopy = Long.MAX_VALUE;
+
+    /** Whether a sync still has to be copied. Until then, the whole file counts as safe. */
+    private boolean owesCopy;
+
+    /** Whether the file was opened with truncation since it was copied. */
+    boolean wasEmptied;
+
+    /** Whether each write is synced, as with {@code O_SYNC}. */
+    boolean writesThrough;
+
+    DurableFile(Path path) throws IOException {
+        permissions = Files.getPosixFilePermissions(path);
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+        file = FileChannel.open(path, READ, WRITE, NOFOLLOW_LINKS);
+        Files.setPosixFilePermissions(path, permissions);
+    }
+
+    void sync(long leftNanos) throws IOException {
+        owesCopy = true;
+        copyIfDue(leftNanos);
+    }
+
+    /**
+     * Copies the content after a sync, and returns whether it has done so. Only the last sync before the power loss matters, so a
+     * large file is not copied again until half of the remaining time has passed, or the loss is imminent. A late copy can
+     * only save more data, as an early write-back of the kernel would.
+     */
+    boolean copyIfDue(long leftNanos) throws IOException {
+        boolean isDue = owesCopy
+                && (leftNanos <= Math.max(DurableDisk.STALL_NANOS, leftAtCopy / 2) || file.size() <= SMALL_BYTES);
+        if (isDue) {
+            safe = FileContent.of(file);
+            leftAtCopy = leftNanos;
+            owesCopy = false;
+            wasEmptied = false;
+        }
+        return isDue;
+    }
+
+    boolean isAllSafe() {
+        return writesThrough || owesCopy;
+    }
+
+    /** Takes unsynced changes out of the real file, and returns the loss if there is one. */
+    Optional<Unsynced> lose(String name, Kept kept, boolean keepsTruncation, Rng random) throws IOException {
+        if (kept == Kept.ALL || isAllSafe()) {
+            return Optional.empty();
+        }
+        FileContent written = FileContent.of(file);
+        boolean isTruncated = wasEmptied && keepsTruncation;
+        FileContent old = isTruncated ? FileContent.EMPTY : safe;
+        NavigableMap<Long, Integer> changes = written.changesSince(old);
+        if (changes.isEmpty() && written.size() == old.size()) {
+            return Optional.empty();
+        }
+        boolean isTorn = kept == Kept.SOME && !changes.isEmpty() && written.size() >= old.size();
+        long from = isTorn ? Iterables.get(changes.keySet(), random.below(changes.size())) : 0;
+        old.writeTo(file, from);
+        long bytes = changes.tailMap(from).values().stream()
+                .mapToLong(Integer::longValue)
+                .sum();
+        Unsynced.Effect effect = file.size() == 0 ? Unsynced.Effect.EMPTIED : Unsynced.Effect.BYTES_LOST;
+        return Optional.of(new Unsynced(bytes == 0 ? Unsynced.Effect.RESIZING_UNDONE : effect, name, bytes));
+    }
+
+    /** Creates the file again after it has lost all its names. */
+    void recreate(Path path) throws IOException {
+        try (FileChannel copy = FileChannel.open(Files.createFile(path), WRITE)) {
+            FileContent.of(file).writeTo(copy, 0);
+        }
+        Files.setPosixFilePermissions(path, permissions);
+    }
+
+    void close() {
+        try {
+            file.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

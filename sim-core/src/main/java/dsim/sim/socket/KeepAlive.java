@@ -1,0 +1,121 @@
+package dsim.sim.socket;
+
+import dsim.actor.Address;
+import dsim.random.Mix;
+
+/**
+ * The keep-alive timer of one side of a TCP connection, as in Linux. After a time of silence it sends probes, and it ends the
+ * connection if none of them is answered.
+ *
+ * <p>Probes of a healthy connection would keep a run from ever becoming quiescent. So the timer only runs from a call of
+ * {@link #suspect} until a probe is answered. At other times, each probe that would have been due counts as answered.
+ */
+final class KeepAlive {
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final long NEVER = -1;
+
+    /** The values of {@code SO_KEEPALIVE}, {@code TCP_KEEPIDLE}, {@code TCP_KEEPINTVL} and {@code TCP_KEEPCNT}. */
+    record Options(boolean isOn, long idleNanos, long intervalNanos, int probes) {
+
+        static final Options OFF = of(false, 0, 0, 0);
+
+        /** Takes the default of Linux for each number that is not positive. */
+        static Options of(boolean isOn, int idleSeconds, int intervalSeconds, int probes) {
+            return new Options(
+                    isOn,
+                    SECOND * (idleSeconds > 0 ? idleSeconds : 7200),
+                    SECOND * (intervalSeconds > 0 ? intervalSeconds : 75),
+                    probes > 0 ? probes : 9);
+        }
+    }
+
+    interface Connection {
+
+        boolean isOpen();
+
+        /** The time since which all sent data has been acknowledged. Linux sends no probes while it repeats data. */
+        long idleSince();
+
+        void probe(long id);
+
+        void onTimeout();
+    }
+
+    private final Options options;
+    private final Kernel kernel;
+    private final Address node;
+    private final int socket;
+    private final Connection connection;
+
+    private long heardAt;
+    private long dueAt = NEVER;
+    private int unanswered;
+
+    /** Whether something may have happened to the connection since the latest probe. */
+    private boolean isSuspect;
+
+    KeepAlive(Options options, Kernel kernel, Address node, int socket, Connection connection) {
+        this.options = options;
+        this.kernel = kernel;
+        this.node = node;
+        this.socket = socket;
+        this.connection = connection;
+        this.heardAt = kernel.now();
+    }
+
+    void suspect() {
+        isSuspect = true;
+        if (dueAt == NEVER) {
+            heardAt = kernel.now() - (kernel.now() - silentSince()) % options.idleNanos;
+            wakeAt(heardAt + options.idleNanos);
+        }
+    }
+
+    void onHeard() {
+        heardAt = kernel.now();
+        if (unanswered > 0) {
+            unanswered = 0;
+            stop();
+            if (isSuspect) {
+                suspect();
+            }
+        }
+    }
+
+    void stop() {
+        dueAt = NEVER;
+    }
+
+    private long silentSince() {
+        return Math.max(heardAt, connection.idleSince());
+    }
+
+    private void wakeAt(long nanos) {
+        dueAt = nanos;
+        kernel.schedule(nanos, node, id(), this::onTimer);
+    }
+
+    /** Probes have ids of their own, so that they do not change the fate of other packets. */
+    private long id() {
+        return Mix.finish(Mix.step(Mix.step(node.key(), socket), kernel.now()));
+    }
+
+    private void onTimer() {
+        if (kernel.now() != dueAt || !connection.isOpen()) {
+            return;
+        }
+        long firstProbeAt = silentSince() + options.idleNanos;
+        if (kernel.now() < firstProbeAt) {
+            unanswered = 0;
+            wakeAt(firstProbeAt);
+        } else if (unanswered >= options.probes) {
+            connection.onTimeout();
+        } else {
+            unanswered++;
+            isSuspect = false;
+            connection.probe(id());
+            wakeAt(kernel.now() + options.intervalNanos);
+        }
+    }
+}
