@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,5 +30,18 @@ class JavaLibrariesIT {
         JavaLab moved = new JavaLab(Files.move(lab.directory(), directory.resolve("lab 2")));
 
         moved.dsim("replay record --run-programs").assertSays(0, "identical: ");
+    }
+
+    @Test
+    void zooKeeperSurvivesAPowerLossOnlyIfItSyncs(@TempDir Path directory) throws IOException {
+        assumeTrue(Files.isDirectory(JARS), "needs -Pproofs");
+        JavaLab lab = new JavaLab(directory);
+        lab.copy(DRIVERS.resolve("zookeeper-power"), "");
+        lab.copy(JARS.resolve("zookeeper"), "lib");
+        String scenario = Files.readString(directory.resolve("s.yaml"));
+        lab.write("unsynced.yaml", scenario.replaceFirst("-cp", "-Dzookeeper.forceSync=no -cp"));
+
+        lab.dsim("run s.yaml").assertSays(0);
+        lab.dsim("run unsynced.yaml").assertSays(1, "c: the write is lost", "log.100000001");
     }
 }
