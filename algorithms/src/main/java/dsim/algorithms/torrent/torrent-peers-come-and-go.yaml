@@ -23,3 +23,5 @@ expect:
   - {always: no-piece-lost}
   - {eventually: peers-complete, within: 1600s}
   - {at: end, metric: download.time, min: 60s, max: 150s}
+  # The model is about a swarm. A peer that is alone with the seed needs 138 s, and would meet the bound above too.
+  - {at: end, metric: swarm.downloading, min: 1}
