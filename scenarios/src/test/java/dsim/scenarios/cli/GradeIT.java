@@ -58,7 +58,7 @@ class GradeIT {
         lab.write("uma/a.py", "print('Usage:\\n  a.py PORT')");
         lab.dsim("grade s.yaml pol uma --seeds 1..8").assertSays(5, "p may hang", "uma open did not start");
         lab.dsim("hunt s.yaml --seeds 1..8 --set nodes.p.folder=hal")
-                .assertSays(5, " open, 0 failed", "p hangs", "-open.yaml --narrate");
+                .assertSays(5, " vacuous, 0 failed", "p hangs", "-open.yaml --narrate");
     }
 
     @Test
