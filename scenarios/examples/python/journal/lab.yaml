@@ -3,7 +3,7 @@ stop: {at: 8s}
 nodes:
   store: {python: store.py 7001, host: store}
   client:
-    python: client.py 7001
+    python: writer.py 7001
     start: {at: 500ms}
     watch:
       - {line: 'put (\w+) (\S+)', begin: put, key: $1, value: $2}

@@ -31,7 +31,7 @@ final class NewPythonCommand implements Callable<Integer> {
                     .put("subscriber", "subscriber.py")
                     .put("mutex", "mutex.py")
                     .putAll(GOSSIP, "seed.py", "peer.py", "config.txt")
-                    .putAll("journal", "store.py", "client.py")
+                    .putAll("journal", "store.py", "writer.py")
                     .putAll("store", "replica.py", "client.py")
                     .build();
 

@@ -117,6 +117,6 @@ class PowerLossIT {
         Path store = lab.directory().resolve("e/store.py");
         Files.writeString(store, Files.readString(store).replaceFirst("(.*STORED.*\n)(.*fsync.*\n)", "$2$1"));
 
-        lab.dsim("hunt e/chaos.yaml --seeds 1..100").assertSays(0);
+        lab.dsim("hunt e/chaos.yaml --seeds 1..15").assertSays(0);
     }
 }

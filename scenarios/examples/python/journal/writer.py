@@ -1,4 +1,4 @@
-"""Writes a number to the store and reads it back, again and again. Usage: client.py PORT"""
+"""Writes a number to the store and reads it back, again and again. Usage: writer.py PORT"""
 
 import contextlib
 import itertools
