@@ -412,7 +412,10 @@ def share_descriptors() -> None:
 
 
 def export_state() -> tuple[Any, ...]:
-    """The state of this module that all processes of the node share. Unpickling it updates the sockets that the receiver has."""
+    """The state of this module that all processes of the node share.
+
+    Unpickling it updates the sockets that the receiver has.
+    """
     return _open, _bound, _last_serial, _last_number
 
 

@@ -117,8 +117,7 @@ record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, b
                             .collect(Collectors.joining("\n")),
                     result.thrown().orElse(null));
         } else if (result.outcome() == Status.VACUOUS && scenario.chaos().isEmpty()) {
-            throw new AssertionError(
-                    "vacuous: " + lack(result));
+            throw new AssertionError("vacuous: " + lack(result));
         }
     }
 

@@ -36,7 +36,9 @@ final class CoveringCondition extends ForwardingCondition {
             leftOut.add(event.node());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             leftOut.remove(event.node());
-        } else if (event.kind() == TraceEvent.Kind.OBSERVATION && entry.test(event.subject()) && nodes.contains(event.node())) {
+        } else if (event.kind() == TraceEvent.Kind.OBSERVATION
+                && entry.test(event.subject())
+                && nodes.contains(event.node())) {
             seen.add(event.node());
             leftOut.remove(event.node());
         }

@@ -121,28 +121,30 @@ final class ExactlyOnce implements Condition {
     /** One member of several shows nothing, unless it can be compared with a member that delivered before its crash. */
     private boolean hasEvidence() {
         long complete = complete();
-        return complete > 1 || (complete == 1 && members.size() == 1 && (!hasSeveralMembers || haveDelivered.size() > 1));
+        return complete > 1
+                || (complete == 1 && members.size() == 1 && (!hasSeveralMembers || haveDelivered.size() > 1));
     }
 
     /** The number of members that have delivered every message. */
     private long complete() {
-        return members.values().stream().filter(member -> member.missing.isEmpty()).count();
+        return members.values().stream()
+                .filter(member -> member.missing.isEmpty())
+                .count();
     }
 
     @Override
     public String explanation() {
         return objection()
                 .map(Objection::text)
-                .orElseGet(() -> first.isEmpty()
-                        ? "no delivered message was seen"
-                        : deliveries());
+                .orElseGet(() -> first.isEmpty() ? "no delivered message was seen" : deliveries());
     }
 
     private String deliveries() {
         String noun = members.size() > up.size() ? "thread" : "node";
         long behind = members.size() - complete();
-        return Numbers.counted(complete(), noun) + " stayed up and delivered " + Numbers.counted(first.size(), "message")
-                + " once" + (behind == 0 ? "" : ", and " + Numbers.counted(behind, "paused " + noun) + " did not");
+        return Numbers.counted(complete(), noun) + " stayed up and delivered "
+                + Numbers.counted(first.size(), "message") + " once"
+                + (behind == 0 ? "" : ", and " + Numbers.counted(behind, "paused " + noun) + " did not");
     }
 
     @Override

@@ -63,6 +63,7 @@ public final class Invariant implements Expectation {
     }
 
     private Verdict verdict(boolean holds, long atNanos, String explanation, Optional<TraceEvent> cause) {
-        return Verdict.of(name, condition, holds, holds ? evaluated : Math.max(1, evaluated), atNanos, explanation, cause);
+        return Verdict.of(
+                name, condition, holds, holds ? evaluated : Math.max(1, evaluated), atNanos, explanation, cause);
     }
 }

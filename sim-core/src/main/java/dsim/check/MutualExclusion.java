@@ -54,7 +54,8 @@ final class MutualExclusion extends SafetyCondition {
     @Override
     void onChange(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.CRASH) {
-            ImmutableMap.copyOf(Maps.filterValues(byLock, hold -> hold.evidence.node().equals(event.node())))
+            ImmutableMap.copyOf(Maps.filterValues(
+                            byLock, hold -> hold.evidence.node().equals(event.node())))
                     .forEach((lock, hold) -> release(lock, hold, event.timeNanos()));
         }
     }

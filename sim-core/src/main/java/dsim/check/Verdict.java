@@ -53,7 +53,20 @@ public record Verdict(
             Optional<Judged> judged,
             Optional<Duration> worstCase,
             ImmutableList<Long> quoted) {
-        this(name, holds, evaluated, atNanos, node, explanation, cause, involved, isVerbatim, judged, worstCase, quoted, "");
+        this(
+                name,
+                holds,
+                evaluated,
+                atNanos,
+                node,
+                explanation,
+                cause,
+                involved,
+                isVerbatim,
+                judged,
+                worstCase,
+                quoted,
+                "");
     }
 
     /** A verdict that does not report what was examined. */
@@ -158,7 +171,19 @@ public record Verdict(
     /** Returns this verdict with other {@link #advice}. */
     public Verdict advising(String sentence) {
         return new Verdict(
-                name, holds, evaluated, atNanos, node, explanation, cause, involved, isVerbatim, judged, worstCase, quoted, sentence);
+                name,
+                holds,
+                evaluated,
+                atNanos,
+                node,
+                explanation,
+                cause,
+                involved,
+                isVerbatim,
+                judged,
+                worstCase,
+                quoted,
+                sentence);
     }
 
     /** Whether the check has neither passed nor failed, since it had too little to examine. */

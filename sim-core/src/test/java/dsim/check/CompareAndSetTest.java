@@ -61,13 +61,11 @@ class CompareAndSetTest {
             int client = random.nextInt(3);
             Operation begun = open.remove(client);
             if (begun == null) {
-                Operation next =
-                        switch (random.nextInt(5)) {
-                            case 0 -> new Operation.Read(id, "");
-                            case 1, 2 -> new Operation.Write(id, "", "v" + (1 + random.nextInt(4)));
-                            default ->
-                                new Operation.CompareAndSet(id, "", value(random.nextInt(3)), value(random.nextInt(3)));
-                        };
+                Operation next = switch (random.nextInt(5)) {
+                    case 0 -> new Operation.Read(id, "");
+                    case 1, 2 -> new Operation.Write(id, "", "v" + (1 + random.nextInt(4)));
+                    default -> new Operation.CompareAndSet(id, "", value(random.nextInt(3)), value(random.nextInt(3)));
+                };
                 open.put(client, next);
                 history.add(next);
             } else if (random.nextInt(6) == 0) {

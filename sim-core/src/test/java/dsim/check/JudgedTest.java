@@ -134,7 +134,8 @@ class JudgedTest {
 
     @Test
     void countsOnlyCoveredNodesThatItHasSeen() {
-        assertTrue(play(new Finally("finally", uncounted().covering(NODES, vote -> true)), "a+ b+ a- b-").isVacuous());
+        assertTrue(play(new Finally("finally", uncounted().covering(NODES, vote -> true)), "a+ b+ a- b-")
+                .isVacuous());
     }
 
     @Test
@@ -144,12 +145,13 @@ class JudgedTest {
 
     @Test
     void doesNotHoldIfAFalseConditionCallsItselfVacuous() {
-        Condition unanswered = new ForwardingCondition(Condition.of(event -> {}, any -> false, any -> "no answer"), same -> same) {
-            @Override
-            public boolean isVacuous() {
-                return true;
-            }
-        };
+        Condition unanswered =
+                new ForwardingCondition(Condition.of(event -> {}, any -> false, any -> "no answer"), same -> same) {
+                    @Override
+                    public boolean isVacuous() {
+                        return true;
+                    }
+                };
 
         for (Expectation check : List.of(
                 new Finally("finally", unanswered),

@@ -10,7 +10,8 @@ public record QuoteRules(
         Duration maxAge,
 
         @Param(
-                value = "minimum logarithm of a cycle's profit factor; rounding: what the rounding of its prices explains",
+                value =
+                        "minimum logarithm of a cycle's profit factor; rounding: what the rounding of its prices explains",
                 min = "0",
                 absent = "rounding")
         Optional<Double> tolerance,

@@ -48,7 +48,8 @@ final class ClockChecks {
                         },
                         () -> claiming.isEmpty()
                                 ? "no clock was corrected"
-                                : Numbers.counted(claiming.size(), "clock") + " stayed within the claimed distance from the server")
+                                : Numbers.counted(claiming.size(), "clock")
+                                        + " stayed within the claimed distance from the server")
                 .involving(() -> references)
                 .judging("clock", claiming::size)
                 .advising("Run until a client has corrected its clock")

@@ -41,7 +41,9 @@ public final class ElectionChecks {
                                     ? explanation.of(objection.get())
                                     : leadership.name(leadership.holders().get(0))
                                             + (leadership.live() == 1
-                                                    ? (leadership.hasFollowerTakenOver() ? " has taken over" : " leads, but is alone")
+                                                    ? (leadership.hasFollowerTakenOver()
+                                                            ? " has taken over"
+                                                            : " leads, but is alone")
                                                     : " leads, and all " + leadership.live() + " live nodes know it");
                         },
                         leadership -> objection(leadership)

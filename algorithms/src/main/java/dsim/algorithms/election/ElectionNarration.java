@@ -63,7 +63,9 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
                 word(event.subject())
                         .map(word -> word + " from " + name(event.node()) + " to " + name(event.peer()) + " is lost: "
                                 + event.reason());
-            case CRASH -> Optional.of(process + " " + (event.subject() instanceof FaultKind cause ? cause : FaultKind.CRASH).presentTense());
+            case CRASH ->
+                Optional.of(process + " "
+                        + (event.subject() instanceof FaultKind cause ? cause : FaultKind.CRASH).presentTense());
             case PAUSE -> Optional.of(process + " is paused");
             case RESUME -> Optional.of(process + " resumes");
             case OBSERVATION ->

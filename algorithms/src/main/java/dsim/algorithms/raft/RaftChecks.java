@@ -53,7 +53,9 @@ final class RaftChecks {
                             }
                             Optional<Committed> earlier =
                                     Optional.ofNullable(entries.putIfAbsent(entry.index(), entry));
-                            if (!firstNodes.computeIfAbsent(entry.index(), any -> event.node()).equals(event.node())) {
+                            if (!firstNodes
+                                    .computeIfAbsent(entry.index(), any -> event.node())
+                                    .equals(event.node())) {
                                 compared.add(entry.index());
                             }
                             return earlier.filter(first -> !first.equals(entry))

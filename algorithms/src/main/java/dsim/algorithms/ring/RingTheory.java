@@ -58,12 +58,13 @@ public final class RingTheory {
     static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
             Comparison.of(Start.ONE, 1, ONE_CRASHED, CRASHED).withWorstByLiveNodes("2m + 1"),
             Comparison.of(
-                    Start.ALL,
-                    1,
-                    new ClosedForm(
-                            ALL_NOTICE.formula(),
-                            n -> elections(n - 1, n - 1, 1).total().all()),
-                    ALL_NOTICE).withWorstByLiveNodes("m(2m + 1)"));
+                            Start.ALL,
+                            1,
+                            new ClosedForm(
+                                    ALL_NOTICE.formula(),
+                                    n -> elections(n - 1, n - 1, 1).total().all()),
+                            ALL_NOTICE)
+                    .withWorstByLiveNodes("m(2m + 1)"));
 
     private RingTheory() {}
 

@@ -45,7 +45,9 @@ final class Streams {
         Steps.Counter delivered = new Steps.Counter();
         return new Steps(
                 delivered,
-                engine == Engine.BASELINE ? baseline(size, encoding, delivered) : ours(engine, size, encoding, delivered),
+                engine == Engine.BASELINE
+                        ? baseline(size, encoding, delivered)
+                        : ours(engine, size, encoding, delivered),
                 STEPS * (MIN_NANOS + MEAN_NANOS) / size,
                 0);
     }
@@ -88,7 +90,8 @@ final class Streams {
         Baseline.Node server = new ByHand(world, delivered);
         for (int i = 0; i < size; i++) {
             Message first = new Message.Request(0, TEXT);
-            world.send(new ByHand(world, delivered), server, encoding == Encoding.ALWAYS ? ByHand.encoded(first) : first);
+            world.send(
+                    new ByHand(world, delivered), server, encoding == Encoding.ALWAYS ? ByHand.encoded(first) : first);
         }
         return world::runUntil;
     }
@@ -124,7 +127,10 @@ final class Streams {
         @Override
         public void onMessage(Baseline.Node from, Object message) {
             delivered.count++;
-            world.send(this, from, message instanceof byte[] frame ? encoded(answer(decoded(frame))) : answer((Message) message));
+            world.send(
+                    this,
+                    from,
+                    message instanceof byte[] frame ? encoded(answer(decoded(frame))) : answer((Message) message));
         }
 
         @Override

@@ -78,7 +78,6 @@ enum Assignment {
     }
 
     private static String resource(String name) throws IOException {
-        return Resources.toString(
-                Resources.getResource(Assignment.class, "python/" + name), StandardCharsets.UTF_8);
+        return Resources.toString(Resources.getResource(Assignment.class, "python/" + name), StandardCharsets.UTF_8);
     }
 }

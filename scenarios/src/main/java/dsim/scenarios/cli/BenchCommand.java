@@ -46,8 +46,9 @@ final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WORKLOAD",
             arity = "0..*",
-            description = "hold, phold, flood, timers, stream, stream-unencoded, run, sweep, arbitrage, memory or seeds"
-                    + " (default: all these); python-run, python-hunt, python-shrink, python-grade, python-spin or java-hunt.")
+            description =
+                    "hold, phold, flood, timers, stream, stream-unencoded, run, sweep, arbitrage, memory or seeds"
+                            + " (default: all these); python-run, python-hunt, python-shrink, python-grade, python-spin or java-hunt.")
     private List<String> words = new ArrayList<>();
 
     @Option(

@@ -65,7 +65,9 @@ final class ExplainCommand implements Callable<Integer> {
         }
         words().filter(word -> word.name().equals(name)).forEach(word -> explain(page, word));
         explainKeys(page);
-        Glossary.meaningOf(name).ifPresent(meaning -> page.line(name + " is a word of the reports.").paragraph("meaning", meaning));
+        Glossary.meaningOf(name)
+                .ifPresent(meaning ->
+                        page.line(name + " is a word of the reports.").paragraph("meaning", meaning));
         if (page.isEmpty()) {
             explainValue(page);
         }
@@ -87,12 +89,14 @@ final class ExplainCommand implements Callable<Integer> {
         keys.get().stream()
                 .filter(key -> key.values().contains(name))
                 .findFirst()
-                .ifPresent(key -> page.line(name + " is a value of the key " + key.path() + ".").paragraph("meaning", key.meaning()));
+                .ifPresent(key -> page.line(name + " is a value of the key " + key.path() + ".")
+                        .paragraph("meaning", key.meaning()));
     }
 
     /** Explains each key of this name, unless its meaning and its inner keys are on the page already. */
     private void explainKeys(PlainText page) {
-        List<String> said = new ArrayList<>(words().filter(word -> word.name().equals(name)).map(Word::doc).toList());
+        List<String> said = new ArrayList<>(
+                words().filter(word -> word.name().equals(name)).map(Word::doc).toList());
         for (ScenarioKey key : Iterables.filter(keys.get(), each -> each.isMeantBy(name))) {
             String inner = listed(keys.get().stream()
                     .filter(each -> each.parent().equals(key.path()))
@@ -102,7 +106,8 @@ final class ExplainCommand implements Callable<Integer> {
             boolean hasNewKeys = !inner.isEmpty() && !said.contains(inner);
             if (hasNewKeys || said.stream().noneMatch(meaning -> meaning.contains(key.meaning()))) {
                 said.addAll(List.of(key.meaning(), inner));
-                page.line(key.name() + " is a key " + (key.parent().isEmpty() ? "of a scenario." : "in " + key.parent() + "."));
+                page.line(key.name() + " is a key "
+                        + (key.parent().isEmpty() ? "of a scenario." : "in " + key.parent() + "."));
                 page.paragraph("meaning", key.meaning());
                 page.paragraph("values", listed(key.values()));
                 page.paragraph("keys", inner);

@@ -150,7 +150,9 @@ final class ExportCommand implements Callable<Integer> {
         NamedRun named =
                 NamedRun.of(console, new ScenarioSource(console), run, set.overrides(console, seed.text()), consent);
         EventFilter filter = new EventFilter(
-                time, nodes.isEmpty() ? ImmutableSet.of() : selectedNodes(named.scenario()), ImmutableSet.copyOf(types));
+                time,
+                nodes.isEmpty() ? ImmutableSet.of() : selectedNodes(named.scenario()),
+                ImmutableSet.copyOf(types));
         if (format.equals(OVERLAY)) {
             Graph<String, DefaultEdge> overlay = overlay(named);
             overlay.removeAllVertices(overlay.vertexSet().stream()

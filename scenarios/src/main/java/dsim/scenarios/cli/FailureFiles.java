@@ -140,7 +140,8 @@ final class FailureFiles {
         private Optional<ImmutableList<Section>> complete(Failing failing) {
             Optional<String> neighbour = noShrink || hasStalled
                     ? Optional.empty()
-                    : reporting(() -> unlessStalled(() -> Shrinker.passingNeighbour(failing)).flatMap(Function.identity()))
+                    : reporting(() -> unlessStalled(() -> Shrinker.passingNeighbour(failing))
+                                    .flatMap(Function.identity()))
                             .flatMap(Function.identity())
                             .map(passing -> write(name + "-passes.yaml", passing.text()));
             EventColumns events = new EventColumns(failing.result(), failing.failure());

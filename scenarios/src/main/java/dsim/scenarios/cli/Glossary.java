@@ -52,7 +52,8 @@ final class Glossary {
     static Optional<String> meaningOf(String word) throws IOException {
         ImmutableMap<String, String> terms = terms();
         String term = normalized(word);
-        return Stream.of(term, term.replaceFirst("s$", ""), term.replaceFirst("es$", ""), term.replaceFirst("ies$", "y"))
+        return Stream.of(
+                        term, term.replaceFirst("s$", ""), term.replaceFirst("es$", ""), term.replaceFirst("ies$", "y"))
                 .flatMap(form -> Stream.ofNullable(terms.get(form)))
                 .findFirst();
     }

@@ -183,8 +183,9 @@ final class GradeCommand implements Callable<Integer> {
             });
             files.write(report.ofClass(marks, students.size(), links));
             if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
-                throw new UsageException("the marks are incomplete, because a program has neither answered nor computed."
-                        + " Its row says 'no result'. Run the command again to repeat only the missing runs");
+                throw new UsageException(
+                        "the marks are incomplete, because a program has neither answered nor computed."
+                                + " Its row says 'no result'. Run the command again to repeat only the missing runs");
             }
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         } catch (UncheckedIOException e) {

@@ -48,10 +48,11 @@ final class StudentFolders {
 
     private static Set<String> groupsIn(Console console, String file, Overrides overrides) {
         Set<String> names = new LinkedHashSet<>();
-        new ScenarioReader(console.algorithms()).read(file, new StudentFiles(console.directory(), "."), overrides, tree -> {
-            names.addAll(tree.mappingsIn("nodes").keySet());
-            return tree;
-        });
+        new ScenarioReader(console.algorithms())
+                .read(file, new StudentFiles(console.directory(), "."), overrides, tree -> {
+                    names.addAll(tree.mappingsIn("nodes").keySet());
+                    return tree;
+                });
         return names;
     }
 
@@ -69,11 +70,16 @@ final class StudentFolders {
             console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
         }
         if (list.values().isEmpty() && !list.cells().isEmpty()) {
-            console.report("the class list changes no value of the scenario, so only checkers and drawn numbers use its cells."
-                    + " A value is a cell PATH=VALUE, or one in a column such as nodes.p.python");
+            console.report(
+                    "the class list changes no value of the scenario, so only checkers and drawn numbers use its cells."
+                            + " A value is a cell PATH=VALUE, or one in a column such as nodes.p.python");
         }
-        Submission usual = students.stream().filter(each -> list.of(each.student()).isEmpty()).findFirst().orElse(students.get(0));
-        return Stream.concat(students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
+        Submission usual = students.stream()
+                .filter(each -> list.of(each.student()).isEmpty())
+                .findFirst()
+                .orElse(students.get(0));
+        return Stream.concat(
+                        students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
                 .toList();
     }
 
@@ -101,7 +107,9 @@ final class StudentFolders {
                     .filter(name -> !name.matches("\\..*|__\\w+|dsim-(runs|sweeps)"))
                     .sorted()
                     .toList();
-            List<String> names = all.stream().filter(name -> Files.isDirectory(real.resolve(name))).toList();
+            List<String> names = all.stream()
+                    .filter(name -> Files.isDirectory(real.resolve(name)))
+                    .toList();
             boolean isClass = names.stream()
                     .anyMatch(name -> list.has(name)
                             || read(name, normalized(folder.resolve(name)))

@@ -35,12 +35,14 @@ final class Confirmation {
             Optional<JudgedRun> local = trial.run(scenario, interruption).map(JudgedRun.class::cast);
             if (local.isEmpty()) {
                 return false;
-            } else if (local.get().digest().equals(remote.digest()) && local.get().countsAs() == remote.countsAs()) {
+            } else if (local.get().digest().equals(remote.digest())
+                    && local.get().countsAs() == remote.countsAs()) {
                 confirmed.add(remote.countsAs());
             } else {
-                refusal = "seed " + scenario.seed() + " runs differently on the cluster than on this machine, so there is"
-                        + " no verdict. A worker gets only the files that a record hashes. If a program lists its folder,"
-                        + " name the files in the command line of its group; otherwise run without --on";
+                refusal =
+                        "seed " + scenario.seed() + " runs differently on the cluster than on this machine, so there is"
+                                + " no verdict. A worker gets only the files that a record hashes. If a program lists its folder,"
+                                + " name the files in the command line of its group; otherwise run without --on";
             }
         }
         if (!refusal.isEmpty()) {

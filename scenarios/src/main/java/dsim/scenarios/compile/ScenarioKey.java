@@ -39,7 +39,12 @@ public record ScenarioKey(String parent, String name, String meaning, ImmutableL
     private static void collectKey(String parent, String name, Object schema, ImmutableSet.Builder<ScenarioKey> keys) {
         if (schema instanceof Map<?, ?> own && own.get("description") instanceof String meaning) {
             Iterable<?> words = own.get("enum") instanceof Iterable<?> listed ? listed : List.of();
-            ScenarioKey key = new ScenarioKey(parent, name, meaning, ImmutableSet.copyOf(Iterables.transform(words, String::valueOf)).asList());
+            ScenarioKey key = new ScenarioKey(
+                    parent,
+                    name,
+                    meaning,
+                    ImmutableSet.copyOf(Iterables.transform(words, String::valueOf))
+                            .asList());
             keys.add(key);
         }
         collect(schema, path(parent, name), keys);
@@ -57,6 +62,8 @@ public record ScenarioKey(String parent, String name, String meaning, ImmutableL
     /** Whether a word is the name of this key, or a path to it as {@code --set} takes one, such as {@code nodes.p.count}. */
     public boolean isMeantBy(String word) {
         String plain = word.replaceAll("\\[[0-9]+]|\\.[0-9]+\\b", "");
-        return word.equals(name) || plain.equals(path()) || plain.replaceFirst("^nodes\\.[^.]+\\.", "nodes.").equals(path());
+        return word.equals(name)
+                || plain.equals(path())
+                || plain.replaceFirst("^nodes\\.[^.]+\\.", "nodes.").equals(path());
     }
 }

@@ -41,8 +41,9 @@ final class TypePatternsType extends ValueType<TypePatterns> {
 
     private static Optional<TypePatterns> byName(Tree.Mapping mapping, Scope scope) {
         Map<String, LinePattern> patterns = new LinkedHashMap<>();
-        mapping.entries().forEach((type, entry) -> pattern(type, entry, scope)
-                .ifPresent(pattern -> patterns.put(type, pattern)));
+        mapping.entries()
+                .forEach(
+                        (type, entry) -> pattern(type, entry, scope).ifPresent(pattern -> patterns.put(type, pattern)));
         return patterns.size() == mapping.entries().size()
                 ? Optional.of(new TypePatterns.ByName(ImmutableMap.copyOf(patterns)))
                 : Optional.empty();

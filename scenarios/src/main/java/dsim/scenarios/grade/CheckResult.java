@@ -27,8 +27,8 @@ record CheckResult(Duty.Id id, String name, Kind kind, Status status, String say
         OTHER
     }
 
-    private static final ImmutableSet<String> NEED_ALL_FACTS =
-            ImmutableSet.of("leader-agreed", "at-most-one-leader", "has-leader", "two-leaders", "mutual-exclusion", "linearizable");
+    private static final ImmutableSet<String> NEED_ALL_FACTS = ImmutableSet.of(
+            "leader-agreed", "at-most-one-leader", "has-leader", "two-leaders", "mutual-exclusion", "linearizable");
 
     /** The checks of a run that have not passed. A run that ended early has one more than its scenario. */
     static ImmutableList<CheckResult> in(RunResult result) {

@@ -27,7 +27,8 @@ final class DistinctNames {
         Predicate<Column> isTeachers = column -> column.key().contains(" ");
         table.columns().stream().filter(isTeachers.negate()).forEach(column -> names.add(column.name()));
         ImmutableList<Column> columns = table.columns().stream()
-                .map(column -> isTeachers.test(column) ? Column.numbers(column.key(), names.add(column.name()), "") : column)
+                .map(column ->
+                        isTeachers.test(column) ? Column.numbers(column.key(), names.add(column.name()), "") : column)
                 .collect(ImmutableList.toImmutableList());
         return new Table(table.key(), table.title(), columns, table.leading(), table.rows());
     }

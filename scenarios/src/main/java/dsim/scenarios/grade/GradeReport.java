@@ -101,7 +101,8 @@ public record GradeReport(
                                 ? "; interrupted before the other " + (students - marks.size())
                                 : ""),
                 ImmutableList.copyOf(sections),
-                Optional.of(DistinctNames.ofColumns(withCells(points.addTo(data(marks)), marks).build())),
+                Optional.of(DistinctNames.ofColumns(
+                        withCells(points.addTo(data(marks)), marks).build())),
                 ImmutableList.of());
     }
 
@@ -205,7 +206,10 @@ public record GradeReport(
             case PASSED -> exits;
             case VARIED -> kind + ": " + mark.varied().orElseThrow() + alsoExits;
             case FAILED_CHECK ->
-                String.join(", ", mark.checks().values()) + share(mark.failedRuns().size(), mark) + need + alsoExits;
+                String.join(", ", mark.checks().values())
+                        + share(mark.failedRuns().size(), mark)
+                        + need
+                        + alsoExits;
             case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
                 kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + need + alsoExits;
             case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + need + alsoExits;
@@ -239,7 +243,10 @@ public record GradeReport(
                         mark -> mark.result() == Mark.Result.PASSED
                                 ? ""
                                 : mark.finding().kind())
-                .words("checks", "checks", mark -> String.join("; ", mark.checks().values()))
+                .words(
+                        "checks",
+                        "checks",
+                        mark -> String.join("; ", mark.checks().values()))
                 .numbers("seeds", "seeds", mark -> mark.runs().size())
                 .numbers(
                         "failedSeeds", "failed seeds", mark -> mark.failedRuns().size())
@@ -262,7 +269,8 @@ public record GradeReport(
         marks.stream()
                 .flatMap(mark -> mark.submission().cells().keySet().stream())
                 .distinct()
-                .forEach(name -> data.words("cell " + name, name, mark -> mark.submission().cells().getOrDefault(name, "")));
+                .forEach(name -> data.words(
+                        "cell " + name, name, mark -> mark.submission().cells().getOrDefault(name, "")));
         return data;
     }
 

@@ -121,7 +121,8 @@ public final class Grading {
 
     /** The duties that fail only with variations, or else the reason why only variations keep a student from passing. */
     private Optional<Mark.Varied> worsening(Mark plain, Mark varied) {
-        Map<Duty.Id, String> further = Maps.difference(varied.checks(), plain.checks()).entriesOnlyOnLeft();
+        Map<Duty.Id, String> further =
+                Maps.difference(varied.checks(), plain.checks()).entriesOnlyOnLeft();
         for (int i = 0; i < varied.runs().size(); i++) {
             GradedRun run = varied.runs().get(i);
             for (CheckResult failure : varied.failedIn(run)) {

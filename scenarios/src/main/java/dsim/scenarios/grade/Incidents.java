@@ -62,7 +62,7 @@ final class Incidents implements StepListener {
             first.putIfAbsent(
                     kindOfExit(node, event.timeNanos()),
                     node.host() + " exited with status " + exited.status() + lastWords(node)
- + (needNewerVersion.contains(node) ? "; it needs Python 3.12 or later" : ""));
+                            + (needNewerVersion.contains(node) ? "; it needs Python 3.12 or later" : ""));
         }
     }
 

@@ -72,6 +72,7 @@ final class JudgedDuties implements Duty.Listener {
             return Optional.of("the run ended early");
         }
         return result.ledger().isVacuous(planned)
-? Optional.of(Evidence.idleFaults(result).findFirst().orElse(Mark.NO_FAULT_HIT)) : Optional.empty();
+                ? Optional.of(Evidence.idleFaults(result).findFirst().orElse(Mark.NO_FAULT_HIT))
+                : Optional.empty();
     }
 }

@@ -146,14 +146,18 @@ public record Mark(
 
     private Outcomes outcomes() {
         ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
-        return Outcomes.of(runs.stream().map(run -> run.evidence().unlessHung(run.summary().countsAs(), ending)));
+        return Outcomes.of(
+                runs.stream().map(run -> run.evidence().unlessHung(run.summary().countsAs(), ending)));
     }
 
     /** The reason why the runs do not pass, although the student's program has failed no check. */
     private Finding whyOpen(boolean hasOtherWording) {
         ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
-        return first(Kind.LEFT_OPEN, run -> run.doubtOfChecker()
-                        .map(doubt -> doubt + exit(run).map(exit -> "; " + exit).orElse("")))
+        return first(
+                        Kind.LEFT_OPEN,
+                        run -> run.doubtOfChecker()
+                                .map(doubt -> doubt
+                                        + exit(run).map(exit -> "; " + exit).orElse("")))
                 .or(() -> first(
                         Kind.OTHER_WORDING,
                         run -> hasOtherWording && run.isUnpassed()

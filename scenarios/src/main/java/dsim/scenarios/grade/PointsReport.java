@@ -54,7 +54,10 @@ final class PointsReport {
     private Table.Columns<Mark> withDuties(Table.Columns<Mark> table) {
         DistinctNames names = new DistinctNames();
         for (Duty duty : duties) {
-            table.numbers("duty " + names.add(duty.name()), duty.name(), mark -> of(mark).find(duty.id()).map(PointsReport::cell));
+            table.numbers(
+                    "duty " + names.add(duty.name()),
+                    duty.name(),
+                    mark -> of(mark).find(duty.id()).map(PointsReport::cell));
         }
         return table;
     }

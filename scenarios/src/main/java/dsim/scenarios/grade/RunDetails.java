@@ -23,8 +23,10 @@ final class RunDetails {
                 "lack", run.evidence().lack(),
                 "calm", run.evidence().isCalm(),
                 "endings", Maps.transformValues(run.evidence().endings(), Enum::name),
-                "notes", run.notes().entrySet().stream()
-                        .collect(ImmutableMap.toImmutableMap(note -> note.getKey().name(), Map.Entry::getValue)),
+                "notes",
+                        run.notes().entrySet().stream()
+                                .collect(ImmutableMap.toImmutableMap(
+                                        note -> note.getKey().name(), Map.Entry::getValue)),
                 "unpassed", Lists.transform(run.unpassed(), RunDetails::json),
                 "duties", Lists.transform(run.duties(), Duty::json),
                 "idleRules", run.idleRules());
@@ -42,7 +44,10 @@ final class RunDetails {
     static GradedRun parse(RunSummary summary, Map<?, ?> json) {
         return new GradedRun(
                 summary,
-                new Evidence((String) member(json, "lack"), (Boolean) member(json, "calm"), map(json, "endings", node -> node, Evidence.Ending::valueOf)),
+                new Evidence(
+                        (String) member(json, "lack"),
+                        (Boolean) member(json, "calm"),
+                        map(json, "endings", node -> node, Evidence.Ending::valueOf)),
                 map(json, "notes", GradedRun.Note::valueOf, text -> text),
                 list(json, "unpassed", each -> check((Map<?, ?>) each)),
                 list(json, "duties", each -> Duty.parse((Map<?, ?>) each)),

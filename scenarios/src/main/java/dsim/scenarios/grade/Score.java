@@ -73,12 +73,16 @@ record Score(ImmutableList<Duty> duties) {
             results.put(RunOutcome.of(result.status(), run.summary().haveRandomFaultsMissed()), result);
         }
         Duty own = results.values().stream().findFirst().orElse(duty);
-        mark.obstacle().ifPresent(cause ->
-                results.put(RunOutcome.VACUOUS, own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))));
+        mark.obstacle()
+                .ifPresent(cause -> results.put(
+                        RunOutcome.VACUOUS, own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))));
         return switch (Outcomes.of(results.keys().stream()).verdict(Outcomes.Demand.EVERY_RUN)) {
             case PASS -> results.get(RunOutcome.PASS).get(0);
             case FAIL -> results.get(RunOutcome.FAIL).get(0);
-            default -> results.get(RunOutcome.VACUOUS).stream().findFirst().orElse(own.judged(Status.VACUOUS, Mark.NO_FAULT_HIT));
+            default ->
+                results.get(RunOutcome.VACUOUS).stream()
+                        .findFirst()
+                        .orElse(own.judged(Status.VACUOUS, Mark.NO_FAULT_HIT));
         };
     }
 
@@ -88,8 +92,7 @@ record Score(ImmutableList<Duty> duties) {
                 .findFirst()
                 .orElse(duty.judged(Status.VACUOUS, run.doubtOfChecker().orElse("it was not judged")));
         if (result.status() == Status.FAIL
-                && mark.failedIn(run).stream()
-                        .noneMatch(failure -> failure.id().equals(duty.id()))) {
+                && mark.failedIn(run).stream().noneMatch(failure -> failure.id().equals(duty.id()))) {
             result = result.judged(Status.VACUOUS, "the program may not be the cause: " + result.reason());
         }
         return result.status() == Status.PASS

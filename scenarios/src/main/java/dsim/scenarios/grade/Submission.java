@@ -53,7 +53,12 @@ public record Submission(
 
     /** The work of a student, with the scenario as it was read for that folder. */
     public static Submission of(
-            String student, String folder, ParseResult reading, Set<String> groups, ImmutableMap<String, String> cells, Optional<Lack> lack) {
+            String student,
+            String folder,
+            ParseResult reading,
+            Set<String> groups,
+            ImmutableMap<String, String> cells,
+            Optional<Lack> lack) {
         Scenario scenario = reading.orThrow();
         ScenarioDraft draft = reading.draft().orElseThrow();
         ImmutableSet<String> teachers = scenario.groups().stream()
@@ -62,13 +67,22 @@ public record Submission(
                 .filter(group -> !groups.contains(group))
                 .collect(ImmutableSet.toImmutableSet());
         return new Submission(
-                student, folder, draft, ImmutableSet.copyOf(groups), teachers, checksWithPoints(draft, scenario), checkers(scenario), cells, lack);
+                student,
+                folder,
+                draft,
+                ImmutableSet.copyOf(groups),
+                teachers,
+                checksWithPoints(draft, scenario),
+                checkers(scenario),
+                cells,
+                lack);
     }
 
     /** A student of the class list who has the same scenario as this one, but no folder. */
     public Submission withoutFolder(String absent, ImmutableMap<String, String> ownCells) {
         Lack none = new Lack("the class list names this student, but no folder has that name", Mark.Kind.NO_FOLDER);
-        return new Submission(absent, "", draft, groups, teachers, checksWithPoints, checkers, ownCells, Optional.of(none));
+        return new Submission(
+                absent, "", draft, groups, teachers, checksWithPoints, checkers, ownCells, Optional.of(none));
     }
 
     public boolean hasFolder() {
@@ -104,7 +118,16 @@ public record Submission(
                 int earlier = seen.add(check, 1);
                 String name = earlier == 0 ? check : check + " #" + (earlier + 1);
                 BigDecimal points = BigDecimal.valueOf(ValueTypes.NUMBER.parse(leaf.text()));
-                checks.put(i, new Duty(Duty.Id.ofCheck(i), name, points, Status.VACUOUS, "", Optional.empty(), ImmutableList.of()));
+                checks.put(
+                        i,
+                        new Duty(
+                                Duty.Id.ofCheck(i),
+                                name,
+                                points,
+                                Status.VACUOUS,
+                                "",
+                                Optional.empty(),
+                                ImmutableList.of()));
             }
         }
         return checks.buildOrThrow();

@@ -43,7 +43,9 @@ public final class UntestedChecks {
     }
 
     private static boolean hasSeenNothing(Verdict verdict) {
-        return verdict.judged().filter(judged -> judged.count() == 0 && judged.leftOut().isEmpty()).isPresent();
+        return verdict.judged()
+                .filter(judged -> judged.count() == 0 && judged.leftOut().isEmpty())
+                .isPresent();
     }
 
     private static RunResult excuse(RunResult result, IntPredicate isExcused, String advice) {

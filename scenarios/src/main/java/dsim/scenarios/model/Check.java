@@ -21,8 +21,11 @@ public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinit
     /** This check in an {@code eventually}: after a crash, a program has to print its line again. */
     public Check<?> after(Trigger trigger) {
         return new Check<>(
-                algorithm, new CheckDefinition<C>(name(), definition.doc(), (run, shared) -> condition(run, shared)
-                        .after(trigger)));
+                algorithm,
+                new CheckDefinition<C>(
+                        name(),
+                        definition.doc(),
+                        (run, shared) -> condition(run, shared).after(trigger)));
     }
 
     /** Creates the condition for a run. */

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param noise the maximum random error of a reading, in either direction; not negative
  * @param year the years from which the seed draws the true time at the start, once for all nodes; empty: 1 January 2000
  */
-public record ClockPlan(Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise, Optional<Range<Integer>> year) {
+public record ClockPlan(
+        Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise, Optional<Range<Integer>> year) {
 
     /** Clocks that begin on 1 January 2000. */
     public ClockPlan(Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise) {

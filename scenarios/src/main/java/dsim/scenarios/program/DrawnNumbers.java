@@ -46,11 +46,13 @@ public final class DrawnNumbers {
 
     /** Replaces each placeholder for which a cell of the same name, in any letter case, gives a whole number. */
     public static String given(String command, Map<String, String> cells) {
-        return PLACEHOLDER.matcher(command).replaceAll(found -> cells.entrySet().stream()
-                .filter(cell -> Ascii.equalsIgnoreCase(cell.getKey(), found.group(1)))
-                .map(Map.Entry::getValue)
-                .filter(value -> value.matches("[0-9]+"))
-                .findFirst()
-                .orElse(found.group()));
+        return PLACEHOLDER
+                .matcher(command)
+                .replaceAll(found -> cells.entrySet().stream()
+                        .filter(cell -> Ascii.equalsIgnoreCase(cell.getKey(), found.group(1)))
+                        .map(Map.Entry::getValue)
+                        .filter(value -> value.matches("[0-9]+"))
+                        .findFirst()
+                        .orElse(found.group()));
     }
 }

@@ -32,7 +32,11 @@ final class LeaderChecks {
                         .orElseGet(() -> isSettled.test(leaders)
                                 ? "all programs knew the same leader when they exited"
                                 : leaders.description()
-                                        + (leaders.voters() < 2 ? (leaders.hasFollowerTakenOver() ? " after taking over" : ", but is alone") : ", and all live nodes know it")),
+                                        + (leaders.voters() < 2
+                                                ? (leaders.hasFollowerTakenOver()
+                                                        ? " after taking over"
+                                                        : ", but is alone")
+                                                : ", and all live nodes know it")),
                 leaders -> objection.apply(leaders).map(Leaders.Objection::node));
         return edition.isAtLeast(ProgramSettings.Edition.FOURTH)
                 ? agreed.judging("node", () -> state.voters() > 1 || state.hasFollowerTakenOver() ? state.voters() : 0)

@@ -71,7 +71,10 @@ public final class ProgramOverlay extends OverlayGraph {
                     ? overlay.answer()
                     : Answer.of("The overlay is empty, because no peer is running at the end. Choose a 'stop.at' at"
                             + " which the peers run.");
-            return ImmutableList.<Section>builder().add(answer).addAll(overlay.pictures()).build();
+            return ImmutableList.<Section>builder()
+                    .add(answer)
+                    .addAll(overlay.pictures())
+                    .build();
         }
     }
 

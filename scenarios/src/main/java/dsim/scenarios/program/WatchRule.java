@@ -197,9 +197,11 @@ public record WatchRule(
 
     private ImmutableMap<Key, String> filled(
             Pattern reference, Function<Template, String> expand, UnaryOperator<String> value) {
-        return ImmutableMap.copyOf(Maps.transformValues(values, template -> reference
-                .matcher(expand.apply(template))
-                .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))));
+        return ImmutableMap.copyOf(Maps.transformValues(
+                values,
+                template -> reference
+                        .matcher(expand.apply(template))
+                        .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))));
     }
 
     /**

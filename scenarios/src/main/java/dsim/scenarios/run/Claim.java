@@ -22,7 +22,9 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
         Verdict own = expectation.verdict(endNanos);
         boolean isOpen = own.evaluated() == 0 && (isOfPrograms || !(expectation instanceof Bound));
         Verdict verdict = marked(own, isOpen, isOfPrograms);
-        return verdict.isVacuous() ? verdict.advising(own.advice().isEmpty() ? generalAdvice() : own.advice()) : verdict;
+        return verdict.isVacuous()
+                ? verdict.advising(own.advice().isEmpty() ? generalAdvice() : own.advice())
+                : verdict;
     }
 
     private String generalAdvice() {
@@ -30,7 +32,9 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
             if (history.hasAnsweredRead()) {
                 return "Use fewer clients at a time, or more keys";
             } else if (history.isEmpty()) {
-                return isOfPrograms ? "Add 'watch' rules whose 'begin' and 'end' match the clients' lines" : "Add a workload, or let the nodes reach each other so that they accept it";
+                return isOfPrograms
+                        ? "Add 'watch' rules whose 'begin' and 'end' match the clients' lines"
+                        : "Add a workload, or let the nodes reach each other so that they accept it";
             }
             return "Let the clients read at a time when the nodes can answer";
         }

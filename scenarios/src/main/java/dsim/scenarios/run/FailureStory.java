@@ -138,9 +138,7 @@ public final class FailureStory {
 
     private Optional<Section> timeline(List<QuotedOperation> quoted) {
         List<Moment> moments = new ArrayList<>(latest(
-                quoted.stream().map(each -> new Moment(each.begin(), each.words())),
-                OPERATIONS_MAX,
-                "operations"));
+                quoted.stream().map(each -> new Moment(each.begin(), each.words())), OPERATIONS_MAX, "operations"));
         moments.addAll(facts());
         moments.addAll(latest(
                 Stream.concat(recoveries(), result.ledger().lines().stream().flatMap(this::fault)),

@@ -184,8 +184,8 @@ final class ProgramRun implements TraceSink {
                 verdicts.set(i, verdict(name, said, result));
                 for (Duty duty : said.duties()) {
                     boolean isIdle = activity == 0 && duty.status() == Status.PASS;
-                    duties.add(
-                            (isIdle ? duty.judged(Status.VACUOUS, "the run has no line or message") : duty).in(i, checker.get()));
+                    duties.add((isIdle ? duty.judged(Status.VACUOUS, "the run has no line or message") : duty)
+                            .in(i, checker.get()));
                 }
             }
         }
@@ -195,7 +195,8 @@ final class ProgramRun implements TraceSink {
     private Verdict verdict(String name, Checker.Result said, RunResult result) {
         Judged judged = new Judged(said.status() == Status.VACUOUS ? 0 : activity, "line or message");
         String reason = said.status() == Status.PASS
-                ? "it accepted a run with " + Numbers.grouped(activity) + (activity == 1 ? " line or message" : " lines and messages")
+                ? "it accepted a run with " + Numbers.grouped(activity)
+                        + (activity == 1 ? " line or message" : " lines and messages")
                 : said.reason();
         long endNanos = result.virtualNanos();
         Verdict verdict = Verdict.of(
@@ -220,7 +221,9 @@ final class ProgramRun implements TraceSink {
                 verdict.judged(),
                 verdict.worstCase(),
                 ImmutableList.of(),
-                activity == 0 && said.status() == Status.PASS ? "Make sure that the programs print or send something" : "");
+                activity == 0 && said.status() == Status.PASS
+                        ? "Make sure that the programs print or send something"
+                        : "");
     }
 
     private Checker.Result call(Checker<?> checker, RunResult result) {

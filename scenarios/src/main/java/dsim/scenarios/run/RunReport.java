@@ -257,11 +257,14 @@ public final class RunReport {
     /** A live run may pass although it has not tested a check. */
     private String passed(int all) {
         long untested = result.verdicts().stream().filter(Verdict::isVacuous).count();
-        return untested == 0 ? "all checks passed (" + all + ")" : "no check failed; " + untested + " of " + all + " not tested";
+        return untested == 0
+                ? "all checks passed (" + all + ")"
+                : "no check failed; " + untested + " of " + all + " not tested";
     }
 
     private String vacuity() {
-        List<Verdict> vacuous = result.verdicts().stream().filter(Verdict::isVacuous).toList();
+        List<Verdict> vacuous =
+                result.verdicts().stream().filter(Verdict::isVacuous).toList();
         if (!vacuous.isEmpty()) {
             return (result.ledger().isVacuous() ? "a fault had no effect, and " : "")
                     + (vacuous.size() == 1

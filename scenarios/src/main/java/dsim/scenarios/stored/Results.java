@@ -150,7 +150,9 @@ public record Results(ImmutableMap<Key, Object> values) {
         boolean hasOtherEvidence = ImmutableSet.of(get(verdict), later.get(verdict))
                         .equals(ImmutableSet.of(Status.PASS.toString(), Status.VACUOUS.toString()))
                 && (correction.explains(Key.of(CHECKS))
-                        || values.keySet().stream().filter(Key::isOutcomeOfCheck).anyMatch(correction::explains));
+                        || values.keySet().stream()
+                                .filter(Key::isOutcomeOfCheck)
+                                .anyMatch(correction::explains));
         return changedIn(later).stream()
                 .filter(key -> correction.explains(key) || hasOtherEvidence && key.equals(verdict))
                 .collect(ImmutableList.toImmutableList());

@@ -68,10 +68,12 @@ final class SweepNotes {
     static String lateNodes(SweepPlan plan) {
         for (SweepPoint point : plan.points()) {
             Scenario scenario = point.scenario();
-            long late = scenario.stop().at().map(end -> startsAfter(scenario, end)).orElse(0L);
+            long late =
+                    scenario.stop().at().map(end -> startsAfter(scenario, end)).orElse(0L);
             if (late > 0) {
                 return (plan.points().size() == 1 ? "The" : "At " + point.label() + ", the") + " runs stop before "
-                        + Numbers.counted(late, "node") + " can start, so they measure a smaller system. Choose a later stop.at.";
+                        + Numbers.counted(late, "node")
+                        + " can start, so they measure a smaller system. Choose a later stop.at.";
             }
         }
         return "";

@@ -210,7 +210,8 @@ public final class SweepReport {
                 .numbers(
                         "",
                         "passed",
-                        point -> point.count(Status.PASS) + "/" + point.outcomes().counted());
+                        point -> point.count(Status.PASS) + "/"
+                                + point.outcomes().counted());
         shown.stream()
                 .limit(BRIEF_METRICS_MAX)
                 .forEach(metric -> means.with(
@@ -238,7 +239,9 @@ public final class SweepReport {
                 .filter(index -> result.demandAt(index) == Outcomes.Demand.HALF_OF_THE_RUNS)
                 .filter(index -> result.outcomes().counted() > 0)
                 .mapToObj(points::get)
-                .map(at -> (points.size() == 1 ? "The sweep" : "The point " + at.point().label()) + " is vacuous: "
+                .map(at -> (points.size() == 1
+                                ? "The sweep"
+                                : "The point " + at.point().label()) + " is vacuous: "
                         + (at.outcomes().counted() == 0
                                 ? "no random fault had an effect there."
                                 : Numbers.grouped(at.outcomes().passed()) + " of "
@@ -328,7 +331,8 @@ public final class SweepReport {
                         result.count(Status.VACUOUS) > 0 ? "vacuous" : "",
                         point -> point.count(Status.VACUOUS));
         if (result.outcomes().leftOut() > 0) {
-            table.numbers("leftOut", "of these, left out", point -> point.outcomes().leftOut());
+            table.numbers(
+                    "leftOut", "of these, left out", point -> point.outcomes().leftOut());
         }
         shown.forEach(metric -> table.with(
                 Column.numbers(metric, metric, unit(metric)),

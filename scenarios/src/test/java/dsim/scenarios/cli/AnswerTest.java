@@ -145,7 +145,10 @@ class AnswerTest {
     }
 
     private static double fetchSeconds(Shell.Said said) {
-        return JsonMapper.shared().readTree(said.out()).requiredAt("/metrics/fetch.duration").asDouble();
+        return JsonMapper.shared()
+                .readTree(said.out())
+                .requiredAt("/metrics/fetch.duration")
+                .asDouble();
     }
 
     @Test
@@ -269,9 +272,7 @@ class AnswerTest {
     void namesThePowerLawThatItFinds() {
         Shell.in(directory)
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
-                .assertSays(
-                        ExitCode.OK,
-                        "Preferential attachment builds a power law, with α = 2.94 for 10,000 peers");
+                .assertSays(ExitCode.OK, "Preferential attachment builds a power law, with α = 2.94 for 10,000 peers");
     }
 
     @Test

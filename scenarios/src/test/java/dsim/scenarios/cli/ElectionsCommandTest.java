@@ -74,7 +74,8 @@ class ElectionsCommandTest {
     /** The sizes 4 and 5 overlap: Bully's election among 5 nodes is also the one with 4 live nodes. */
     @Test
     void simulatesTheWorstCaseAtEqualNumbersOfLiveNodes() {
-        JsonNode rows = JSON.readTree(measure("--sizes", "4,5,65", "--seeds", "1", "--initiators", "2", "--json").out())
+        JsonNode rows = JSON.readTree(measure("--sizes", "4,5,65", "--seeds", "1", "--initiators", "2", "--json")
+                        .out())
                 .get("worstByLiveNodes");
 
         assertEquals(2 * 3 * 3, rows.size());

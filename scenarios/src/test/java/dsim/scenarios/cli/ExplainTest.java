@@ -28,22 +28,31 @@ class ExplainTest {
     @Test
     void knowsEveryKeyOfAScenario() {
         Shell shell = Shell.in(directory);
-        Set<String> keys = JsonMapper.shared().readTree(shell.run("check", "--schema").out()).findValues("properties").stream()
-                .flatMap(ExplainTest::keysIn)
-                .collect(toCollection(TreeSet::new));
+        Set<String> keys =
+                JsonMapper.shared().readTree(shell.run("check", "--schema").out()).findValues("properties").stream()
+                        .flatMap(ExplainTest::keysIn)
+                        .collect(toCollection(TreeSet::new));
 
         assertTrue(keys.containsAll(List.of("chaos", "nodes", "eventually", "drift", "share")));
-        assertEquals(List.of(), keys.stream().filter(key -> shell.run("explain", key).exitCode() != 0).toList());
+        assertEquals(
+                List.of(),
+                keys.stream()
+                        .filter(key -> shell.run("explain", key).exitCode() != 0)
+                        .toList());
     }
 
     private static Stream<String> keysIn(JsonNode properties) {
         return Stream.concat(
-                properties.propertyNames().stream(), properties.findValues("properties").stream().flatMap(ExplainTest::keysIn));
+                properties.propertyNames().stream(),
+                properties.findValues("properties").stream().flatMap(ExplainTest::keysIn));
     }
 
     @Test
     void readsEveryParagraphOfTheGlossary() throws IOException {
-        long paragraphs = Files.readString(Path.of("docs/glossary.md")).lines().filter(line -> line.startsWith("**")).count();
+        long paragraphs = Files.readString(Path.of("docs/glossary.md"))
+                .lines()
+                .filter(line -> line.startsWith("**"))
+                .count();
 
         assertEquals(paragraphs, ImmutableSet.copyOf(Glossary.terms().values()).size());
     }
@@ -58,7 +67,9 @@ class ExplainTest {
     void knowsAKeyByItsPath() {
         Shell shell = Shell.in(directory);
 
-        assertEquals(shell.run("explain", "year").out(), shell.run("explain", "nodes.p.clock.year").out());
+        assertEquals(
+                shell.run("explain", "year").out(),
+                shell.run("explain", "nodes.p.clock.year").out());
         shell.run("explain", "faults[0].for").assertSays(0);
     }
 }

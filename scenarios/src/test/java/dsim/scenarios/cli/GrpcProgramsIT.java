@@ -73,7 +73,8 @@ class GrpcProgramsIT {
     @CsvSource({"8, 0", "6, 1"})
     void rulesReadTheStatusAndContentOfAnAnswer(int secondRequest, int exitCode) throws IOException {
         client("ask(b'1'); ask(sys.argv[1].encode())");
-        String group = "{python: client.py %d, start: {at: 1s}, watch: [{receives: HalfReply, content: '^OK (.)$', decide: $1}]}";
+        String group =
+                "{python: client.py %d, start: {at: 1s}, watch: [{receives: HalfReply, content: '^OK (.)$', decide: $1}]}";
 
         lab.run("nodes: {s: {python: server.py}, a: " + group.replace("%d", "8") + ", b: "
                         + group.replace("%d", String.valueOf(secondRequest)) + "}\nexpect: [{always: agreement}]")

@@ -98,11 +98,7 @@ class LabsIT {
         handIn("dollar", "1 3 2 0 1 1 1", "in zip(cycle, cycle[1:])", "in zip(cycle, cycle[1:] * ('USD' in cycle))");
         handIn("late", "1 3 2 1 0 1 1", "stamp >= quotes[market][0]", "True");
         handIn("expired", "1 3 2 1 1 0 1", "MAX_AGE = 1.5", "MAX_AGE = 60");
-        handIn(
-                "eager",
-                "1 3 2 1 1 1 0",
-                "        return []",
-                "        return [*min(rates), min(rates)[0]]");
+        handIn("eager", "1 3 2 1 1 1 0", "        return []", "        return [*min(rates), min(rates)[0]]");
         handIn("rounding", "1 3 2 1 1 1 0", "FEE = 1e-6", "FEE = 1e-12");
         handIn("greedy", "1 3 2 0 1 1 1", "FEE = 1e-6", "FEE = 1e-3");
         handIn("buffer", "1 3 0 1 1 1 1", "recv(4096)", "recv(1024)");
@@ -115,7 +111,11 @@ class LabsIT {
         handIn("losing", "1 0 0 0 1 1 1", "{target}\")", "{cycle[-2 - cycle.index(source)]}\")");
         handIn("inflated", "1 open open open open open open", "{amount:.4f}", "{amount * 1.5:.4f}");
         handIn("commas", "1 3 2 1 1 1 1", "{target}\")", "{target}\".replace('.', ','))");
-        handIn("from", "1 3 2 1 1 1 1", "exchange {source} for {amount:.4f} {target}", "{amount:.2f} {target} from {source}");
+        handIn(
+                "from",
+                "1 3 2 1 1 1 1",
+                "exchange {source} for {amount:.4f} {target}",
+                "{amount:.2f} {target} from {source}");
         handIn(
                 "alike",
                 "1 3 2 1 1 1 1",
@@ -131,13 +131,15 @@ class LabsIT {
     @ParameterizedTest
     @ValueSource(strings = {"gcd", "forex"})
     void marksWithTheFolderOfAnEarlierRelease(String example) throws IOException {
-        Path folder = Path.of("src/test/resources/releases/0.5.0/assignment-" + example).toAbsolutePath();
+        Path folder = Path.of("src/test/resources/releases/0.5.0/assignment-" + example)
+                .toAbsolutePath();
 
         Shell.in(lab.directory())
                 .run("grade", folder + "/lab.yaml", folder + "/reference", "--seeds", "1", "--csv", "m.csv")
                 .assertSays(0);
 
-        assertEquals(ImmutableMap.of("reference", "10"), new Marks(lab.directory().resolve("m.csv")).columns("points"));
+        assertEquals(
+                ImmutableMap.of("reference", "10"), new Marks(lab.directory().resolve("m.csv")).columns("points"));
     }
 
     @Test
@@ -169,7 +171,9 @@ class LabsIT {
         handIn("wide", "2 open 3");
         handIn("own", "2 open 3", "int(sys.argv[3])", "1291");
         handIn("listed", "2 5 3", "int(sys.argv[3])", "1291");
-        lab.write("lab/class.csv", Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291\nassigned,546\nwide,１７０\n");
+        lab.write(
+                "lab/class.csv",
+                Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291\nassigned,546\nwide,１７０\n");
 
         assertEquals(expected, marks("handshake", "fetches", "tampers"));
     }

@@ -58,7 +58,9 @@ class LiveRunCommandIT {
                 "stop: {at: 2ms}\nnodes: {p: {run: bully}}\nworkload: [{at: 1ms, do: elect, node: p}]");
 
         JsonNode result = JsonMapper.shared()
-                .readTree(Shell.in(directory).run("live", "run", "one.yaml", "--json").out());
+                .readTree(Shell.in(directory)
+                        .run("live", "run", "one.yaml", "--json")
+                        .out());
 
         assertEquals(0, result.required("metrics").path("requests.unanswered").asInt(0));
         assertFalse(result.has("requestsNotDone"));

@@ -53,7 +53,8 @@ class MessageFramesIT {
         assertEquals(ExitCode.OK, said.exitCode(), said.out() + said.err());
         return JsonMapper.shared().readTree(said.out()).at("/metrics/messages.by-type").properties().stream()
                 .filter(each -> !each.getKey().equals("value"))
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asInt()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().asInt()));
     }
 
     @Test
@@ -91,6 +92,7 @@ class MessageFramesIT {
     void refusesAPatternInThePlaceOfAType() throws IOException {
         lab.write("p.py", "");
 
-        lab.run("nodes: {p: {python: p.py, message-type: {k=1: ASK}}}").assertSays(ExitCode.USAGE, "a type is one word");
+        lab.run("nodes: {p: {python: p.py, message-type: {k=1: ASK}}}")
+                .assertSays(ExitCode.USAGE, "a type is one word");
     }
 }

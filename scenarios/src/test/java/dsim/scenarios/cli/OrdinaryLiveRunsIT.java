@@ -82,9 +82,11 @@ class OrdinaryLiveRunsIT {
     void seedsATorrent() throws IOException {
         Files.writeString(directory.resolve("song"), "la");
         try (Running tracker = start("serve tracker --port 0 --announce-every 1s")) {
-            run("torrent-make song --out x.torrent --tracker http://" + address(tracker) + "/announce").assertSays(0);
+            run("torrent-make song --out x.torrent --tracker http://" + address(tracker) + "/announce")
+                    .assertSays(0);
             try (Running seed = start("live torrent-seed x.torrent --dir .")) {
-                run("live torrent-fetch x.torrent --out copy --for " + Running.PATIENCE).assertSays(0);
+                run("live torrent-fetch x.torrent --out copy --for " + Running.PATIENCE)
+                        .assertSays(0);
 
                 seed.stop().assertSays(0);
             }
@@ -94,7 +96,8 @@ class OrdinaryLiveRunsIT {
     @Test
     void followsAFeedWithoutArbitrage() {
         try (Running feed = start("serve pricefeed --port 0 --arbitrage 0%");
-                Running detector = start("live arbitrage " + address(feed) + " --record d.rec --max-age " + Running.PATIENCE)) {
+                Running detector =
+                        start("live arbitrage " + address(feed) + " --record d.rec --max-age " + Running.PATIENCE)) {
             detector.records(directory.resolve("d.rec"), "Received").stop().assertSays(0, "not tested");
         }
     }

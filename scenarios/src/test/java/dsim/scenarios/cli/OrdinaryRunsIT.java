@@ -28,7 +28,8 @@ class OrdinaryRunsIT {
         chord         | {finally: one-ring}, {finally: successors-right}
         """)
     void passesTwoNodesWithoutFaults(String algorithm, String checks) throws IOException {
-        dsim("run", "nodes: {p: {run: " + algorithm + ", count: 2}}, expect: [" + checks + "]").assertSays(0);
+        dsim("run", "nodes: {p: {run: " + algorithm + ", count: 2}}, expect: [" + checks + "]")
+                .assertSays(0);
     }
 
     @ParameterizedTest
@@ -40,32 +41,44 @@ class OrdinaryRunsIT {
         4 | 1s    | {at: 3s, crash: p1}, {at: 23s, crash: p4} | 0 | 2 live nodes
         """)
     void judgesAFailover(int nodes, String probes, String faults, int exitCode, String reason) throws IOException {
-        dsim("run", "nodes: {p: {run: bully, count: " + nodes + ", params: {probe-every: " + probes + "}}}, faults: [" + faults
-                        + "], expect: [{eventually: leader-agreed, within: 8s, after: crash}]")
+        dsim(
+                        "run",
+                        "nodes: {p: {run: bully, count: " + nodes + ", params: {probe-every: " + probes
+                                + "}}}, faults: [" + faults
+                                + "], expect: [{eventually: leader-agreed, within: 8s, after: crash}]")
                 .assertSays(exitCode, reason);
     }
 
     @ParameterizedTest
     @CsvSource({"1s, 0", "9s, 1"})
     void needsAQuoteAfterTheRestart(String cut, int exitCode) throws IOException {
-        dsim("run", "nodes: {feed: {run: pricefeed}, d: {run: arbitrage, params: {feed: feed}}},"
-                        + " faults: [{at: 9s, for: 1s, crash: feed}, {at: 9s, for: " + cut
-                        + ", may-be-idle: true, cut: {from: feed, to: d}}],"
-                        + " expect: [{eventually: feed-heard, within: 5s, after: restart}]")
+        dsim(
+                        "run",
+                        "nodes: {feed: {run: pricefeed}, d: {run: arbitrage, params: {feed: feed}}},"
+                                + " faults: [{at: 9s, for: 1s, crash: feed}, {at: 9s, for: " + cut
+                                + ", may-be-idle: true, cut: {from: feed, to: d}}],"
+                                + " expect: [{eventually: feed-heard, within: 5s, after: restart}]")
                 .assertSays(exitCode);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"{at: 1s, do: get, node: n1, key: a} | 0", "'' | 5"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"{at: 1s, do: get, node: n1, key: a} | 0", "'' | 5"})
     void excusesALiveCheckOnlyIfItsWorkloadWasIgnored(String workload, int exitCode) throws IOException {
-        dsim("live run --for 50ms", "nodes: {n: {run: raft, count: 2}}, workload: [" + workload + "], expect: [{linearizable: map}]")
+        dsim(
+                        "live run --for 50ms",
+                        "nodes: {n: {run: raft, count: 2}}, workload: [" + workload
+                                + "], expect: [{linearizable: map}]")
                 .assertSays(exitCode, "'linearizable map' was not tested");
     }
 
     @Test
     void doesNotExcuseALiveRunThatEndsBeforeItsNodesStart() throws IOException {
-        dsim("live run --for 50ms", "nodes: {n: {run: raft, count: 2, start: {at: 25s}}},"
-                        + " workload: [{at: 29s, do: get, node: n1, key: a}], expect: [{linearizable: map}]")
+        dsim(
+                        "live run --for 50ms",
+                        "nodes: {n: {run: raft, count: 2, start: {at: 25s}}},"
+                                + " workload: [{at: 29s, do: get, node: n1, key: a}], expect: [{linearizable: map}]")
                 .assertSays(5);
     }
 

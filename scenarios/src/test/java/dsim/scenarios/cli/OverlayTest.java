@@ -55,9 +55,11 @@ class OverlayTest {
     @ParameterizedTest
     @CsvSource({"overlay, peer, 9", "overlay, 'peer1,peer2', 2", "graphml, peer, 10", "graphml, 'seed,peer1', 4"})
     void hasOnlyTheSelectedNodesAndGroups(String format, String selection, int nodes) {
-        String graph = dsim("export gossip-classroom --format " + format + " --nodes " + selection).out();
+        String graph = dsim("export gossip-classroom --format " + format + " --nodes " + selection)
+                .out();
 
-        assertEquals(nodes, graph.lines().filter(line -> line.contains("<node ")).count(), graph);
+        assertEquals(
+                nodes, graph.lines().filter(line -> line.contains("<node ")).count(), graph);
     }
 
     @Test

@@ -126,7 +126,13 @@ class ProgramOverlayIT {
     void warnsOnceOfManyWrongValuesAlsoInAShortSweep() throws IOException {
         peers(3, "print('add nobody', n)", "", "");
 
-        assertEquals(1, run("s.yaml").get("warnings").valueStream().filter(each -> each.asString().contains("nobody")).count());
+        assertEquals(
+                1,
+                run("s.yaml")
+                        .get("warnings")
+                        .valueStream()
+                        .filter(each -> each.asString().contains("nobody"))
+                        .count());
         lab.dsim("sweep s.yaml --seeds 1 --brief").assertSays(0, "link: nobody 1");
     }
 
@@ -157,7 +163,9 @@ class ProgramOverlayIT {
         assertEquals(16, metrics.at("/overlay.edges/value").asInt());
         assertEquals(8 * (2 * 16 - 7), metrics.at("/messages.by-type/GOSSIP").asInt());
         assertEquals(
-                PowerLawFit.usual(Scale.CONTINUOUS, Tally.of(new int[] {1, 2, 3, 4, 4, 5, 6, 7})).orElseThrow().alpha(),
+                PowerLawFit.usual(Scale.CONTINUOUS, Tally.of(new int[] {1, 2, 3, 4, 4, 5, 6, 7}))
+                        .orElseThrow()
+                        .alpha(),
                 metrics.at("/overlay.alpha/value").asDouble(),
                 1e-9);
     }

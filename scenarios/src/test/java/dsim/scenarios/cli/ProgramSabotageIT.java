@@ -27,7 +27,10 @@ class ProgramSabotageIT {
     /** Runs three nodes. Node {@code n} begins its program after {@code n} seconds. */
     private JsonNode run(String program, String rules, String check, String faults) throws IOException {
         PythonLab lab = new PythonLab(directory);
-        lab.write("p.py", "n = int(sys.argv[1]); nap = time.sleep; say = lambda x: print('is', x)\nnap(n)\n" + program + "\nnap(99)");
+        lab.write(
+                "p.py",
+                "n = int(sys.argv[1]); nap = time.sleep; say = lambda x: print('is', x)\nnap(n)\n" + program
+                        + "\nnap(99)");
         lab.write(
                 "s.yaml",
                 "{stop: {at: 20s}, nodes: {p: {python: 'p.py {n}', count: 3, watch: [{line: 'is (.+)', " + rules
@@ -65,7 +68,8 @@ class ProgramSabotageIT {
     void needsACriticalSectionThatTakesTime(String section, String expected) throws IOException {
         String rules = "acquire: lock}, {line: out, release: lock";
 
-        assertEquals(expected, verdict("say('in'); " + section + "; print('out')", rules, "always: mutual-exclusion", ""));
+        assertEquals(
+                expected, verdict("say('in'); " + section + "; print('out')", rules, "always: mutual-exclusion", ""));
     }
 
     @ParameterizedTest
@@ -101,7 +105,13 @@ class ProgramSabotageIT {
     void warnsOfASilentNodeUnlessItHasCrashed(String rule, String check) throws IOException {
         String program = "if n < 3: say(1); say(2)";
 
-        assertTrue(run(program, rule, "always: " + check, "").get("warnings").toString().contains("p3"));
-        assertFalse(run(program, rule, "always: " + check, "{at: 1s, crash: p3}").get("warnings").toString().contains("p3"));
+        assertTrue(run(program, rule, "always: " + check, "")
+                .get("warnings")
+                .toString()
+                .contains("p3"));
+        assertFalse(run(program, rule, "always: " + check, "{at: 1s, crash: p3}")
+                .get("warnings")
+                .toString()
+                .contains("p3"));
     }
 }

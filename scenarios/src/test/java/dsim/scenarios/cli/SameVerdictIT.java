@@ -52,7 +52,8 @@ class SameVerdictIT {
         3 | 1   | crash        | ''                                  | vacuous | pass
         2 | {n} | loss         | ''                                  | fail    | fail
         """)
-    void countsEachSeedAsItsSingleRun(int nodes, String decision, String kinds, String planned, String ofEvery, String ofHalf)
+    void countsEachSeedAsItsSingleRun(
+            int nodes, String decision, String kinds, String planned, String ofEvery, String ofHalf)
             throws IOException {
         PythonLab.assumePython();
         write("""
@@ -61,21 +62,26 @@ class SameVerdictIT {
                 faults: [PLANNED]
                 chaos: {kinds: [KINDS], faults: 1, from: 1s, to: 1900ms, for: 500ms}
                 expect: [{always: agreement}]
-                """.replace("NODES", String.valueOf(nodes)).replace("DECISION", decision).replace("PLANNED", planned).replace("KINDS", kinds));
+                """.replace("NODES", String.valueOf(nodes))
+                .replace("DECISION", decision)
+                .replace("PLANNED", planned)
+                .replace("KINDS", kinds));
         Multiset<String> runs = singleRuns();
         String seeds = " --jobs 1 --seeds 1.." + SEEDS;
 
         JsonNode sweep = json("sweep ada/s.yaml" + seeds);
         JsonNode hunt = json("hunt ada/s.yaml --no-shrink" + seeds);
 
-        for (JsonNode many : List.of(sweep, hunt, json("sweep ada/s.yaml" + seeds))) { // the second sweep reads the journal
+        for (JsonNode many :
+                List.of(sweep, hunt, json("sweep ada/s.yaml" + seeds))) { // the second sweep reads the journal
             assertEquals(runs.contains("fail"), many.get("failed").asInt() > 0);
             assertEquals(runs.count("vacuous"), many.get("vacuous").asInt());
             assertEquals(runs.count("leftOut"), many.get("leftOut").asInt());
         }
         assertEquals(ofHalf, sweep.get("verdict").asString(), runs.toString());
         assertEquals(ofEvery, hunt.get("verdict").asString(), runs.toString());
-        assertEquals(ofEvery, json("grade ada/s.yaml ada" + seeds).get("verdict").asString());
+        assertEquals(
+                ofEvery, json("grade ada/s.yaml ada" + seeds).get("verdict").asString());
         assertEquals(ofHalf, verdictOfSimTest());
     }
 
@@ -83,7 +89,8 @@ class SameVerdictIT {
         PythonLab lab = new PythonLab(directory);
         lab.write("ada/p.py", "time.sleep(2); print('is', sys.argv[1]); time.sleep(99)");
         lab.write("ada/s.yaml", scenario);
-        Files.writeString(Path.of(SCENARIO), scenario.replace("python:", "folder: '" + directory.resolve("ada") + "', python:"));
+        Files.writeString(
+                Path.of(SCENARIO), scenario.replace("python:", "folder: '" + directory.resolve("ada") + "', python:"));
     }
 
     private Multiset<String> singleRuns() {
@@ -92,7 +99,10 @@ class SameVerdictIT {
             JsonNode run = json("run ada/s.yaml --seed " + seed);
             String verdict = run.get("verdict").asString();
             runs.add(verdict);
-            if (verdict.equals("vacuous") && run.get("faults").valueStream().allMatch(fault -> fault.get("affected").asInt() == 0)) {
+            if (verdict.equals("vacuous")
+                    && run.get("faults")
+                            .valueStream()
+                            .allMatch(fault -> fault.get("affected").asInt() == 0)) {
                 runs.add("leftOut");
             }
         }

@@ -206,7 +206,9 @@ class StuckThreadsIT {
                 }
                 """);
 
-        new PythonLab(directory).run("nodes: {a: {java: Again.java " + recoveries + "}}").assertSays(exitCode);
+        new PythonLab(directory)
+                .run("nodes: {a: {java: Again.java " + recoveries + "}}")
+                .assertSays(exitCode);
     }
 
     @Test

@@ -58,7 +58,8 @@ class SweepCommandTest {
 
     @Test
     void namesThePointWhoseLastNodesNeverStart() throws IOException {
-        Files.writeString(directory.resolve("late.yaml"), "{stop: {at: 2500ms}, nodes: {p: {run: bully, start: {every: 1s}}}}");
+        Files.writeString(
+                directory.resolve("late.yaml"), "{stop: {at: 2500ms}, nodes: {p: {run: bully, start: {every: 1s}}}}");
 
         Shell.in(directory)
                 .run("sweep", "late.yaml", "--vary", "nodes.p.count=3,5", "--seeds", "1", "--brief")

@@ -67,10 +67,15 @@ class ConfirmationTest {
         Files.writeString(directory.resolve("song"), "la");
         Files.writeString(directory.resolve("a.py"), "import os; assert " + assertion);
         Files.writeString(directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {a: {python: a.py}}}");
-        ParseResult reading = new ScenarioReader(AlgorithmRegistry.ofClassPath()).read("s.yaml", ResourceLoader.folder(directory), Overrides.none());
+        ParseResult reading = new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("s.yaml", ResourceLoader.folder(directory), Overrides.none());
         RunExecutor.Extract<RunSummary> summary = result -> RunSummary.of(result, 0);
         try (ClusterExecutor executor = new ClusterExecutor(new OneWorker(), directory, () -> false)) {
-            return executor.run(reading.orThrow(), reading.definition().orElseThrow(), ImmutableList.of(Seed.of(1)), summary)
+            return executor.run(
+                            reading.orThrow(),
+                            reading.definition().orElseThrow(),
+                            ImmutableList.of(Seed.of(1)),
+                            summary)
                     .get(0)
                     .outcome();
         }

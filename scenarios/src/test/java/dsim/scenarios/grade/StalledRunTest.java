@@ -51,21 +51,31 @@ class StalledRunTest {
     @Test
     void blamesNoVariation() throws IOException {
         Submission work = Submission.of(
-                "ada", "ada", scenario("finally: leader-agreed, points: 1"), ImmutableSet.of("p"), ImmutableMap.of(), Optional.empty());
+                "ada",
+                "ada",
+                scenario("finally: leader-agreed, points: 1"),
+                ImmutableSet.of("p"),
+                ImmutableMap.of(),
+                Optional.empty());
         Grading.Plan plan = new Grading.Plan(ImmutableList.of(Seed.of(1)), false, Duration.ofHours(1));
         try (Journal journal = Journal.open(directory.resolve("runs"), new Build("1", "1"), true)) {
             Grading grading = new Grading(plan, journal, Ticker.systemTicker(), this::stallOnce, remark -> {});
 
             assertThrows(StalledException.class, () -> grading.markReference(work, VARIATIONS));
             hasStalled = false;
-            assertSame(stall, grading.mark(work, VARIATIONS).flatMap(Mark::obstacle).orElseThrow());
-            assertEquals(Mark.Result.PASSED, grading.mark(work, VARIATIONS).orElseThrow().result());
+            assertSame(
+                    stall,
+                    grading.mark(work, VARIATIONS).flatMap(Mark::obstacle).orElseThrow());
+            assertEquals(
+                    Mark.Result.PASSED,
+                    grading.mark(work, VARIATIONS).orElseThrow().result());
         }
     }
 
     @Test
     void endsTheShrinking() {
-        Shrinker.Failing first = Shrinker.explicit(scenario("finally: two-leaders").draft().orElseThrow(), Seed.of(1), "hunt");
+        Shrinker.Failing first =
+                Shrinker.explicit(scenario("finally: two-leaders").draft().orElseThrow(), Seed.of(1), "hunt");
 
         assertThrows(StalledException.class, () -> Shrinker.shrink(first, this::stallOnce, () -> false, size -> {}));
     }

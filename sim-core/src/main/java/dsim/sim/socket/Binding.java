@@ -16,6 +16,7 @@ final class Binding {
 
     /** Its own, or those of its connections. */
     SocketBuffers buffers = SocketBuffers.DEFAULT;
+
     KeepAlive.Options keepAlive = KeepAlive.Options.OFF;
 
     /** The memory of the datagrams that it has not read. */

@@ -99,7 +99,9 @@ public final class RingCheck implements Condition {
 
     @Override
     public String advice() {
-        return noun.equals(ENTRY) ? "Add a workload that stores an entry" : "Add a node, so that at least two are running";
+        return noun.equals(ENTRY)
+                ? "Add a workload that stores an entry"
+                : "Add a node, so that at least two are running";
     }
 
     /** A member from which no live member can be reached; or else the number of cycles. */
@@ -147,7 +149,9 @@ public final class RingCheck implements Condition {
     }
 
     public static Optional<String> separateRings(RingView ring) {
-        return Cycles.of(ring).count() > 1 ? Optional.empty() : Optional.of(oneRing(ring).orElse("there is one ring"));
+        return Cycles.of(ring).count() > 1
+                ? Optional.empty()
+                : Optional.of(oneRing(ring).orElse("there is one ring"));
     }
 
     /** {@code ordered-ring}: following the successors once round the cycle passes all identifiers once. */

@@ -55,9 +55,12 @@ final class ElectionAnswer {
     private void addTable(String title, String variable, List<MeasuredCase> cases) {
         Table.Columns<MeasuredCase> table = Table.of("", title, cases)
                 .words("", "algorithm", MeasuredCase::algorithm)
-                .words("", "formula", each -> each.comparison()
-                        .map(Comparison::worstByLiveNodes)
-                        .orElse(each.worst().formula()));
+                .words(
+                        "",
+                        "formula",
+                        each -> each.comparison()
+                                .map(Comparison::worstByLiveNodes)
+                                .orElse(each.worst().formula()));
         for (int live : sizes) {
             table.numbers(
                     "",
@@ -121,7 +124,8 @@ final class ElectionAnswer {
     }
 
     Answer build() {
-        ImmutableList.Builder<String> sentences = ImmutableList.<String>builder().addAll(conclusions);
+        ImmutableList.Builder<String> sentences =
+                ImmutableList.<String>builder().addAll(conclusions);
         if (!afterCrash.isEmpty()) {
             sentences.add("For " + String.join(" and ", afterCrash) + ", messages to the crashed leader count too.");
         }

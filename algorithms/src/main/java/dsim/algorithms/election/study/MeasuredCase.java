@@ -119,6 +119,9 @@ record MeasuredCase(
 
     /** The most messages that a simulated election needed with this number of live nodes; empty if there was none. */
     Optional<Double> measuredWorst(int live) {
-        return sizes.stream().filter(size -> size.n() == nodes(live)).findFirst().map(Size::worst);
+        return sizes.stream()
+                .filter(size -> size.n() == nodes(live))
+                .findFirst()
+                .map(Size::worst);
     }
 }

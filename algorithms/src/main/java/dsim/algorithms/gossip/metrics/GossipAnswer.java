@@ -52,7 +52,8 @@ final class GossipAnswer {
         if (fit.value().isEmpty()) {
             return "There is no α, because a fit needs linked peers with different degrees.";
         }
-        return "The usual fit of its degrees gives α\u00a0=\u00a0" + Numbers.fixed(fit.value().getAsDouble(), 2)
+        return "The usual fit of its degrees gives α\u00a0=\u00a0"
+                + Numbers.fixed(fit.value().getAsDouble(), 2)
                 + (fit.samples() < PEERS_FOR_ALPHA
                         ? ", which is unreliable with fewer than " + PEERS_FOR_ALPHA + " peers."
                         : ", which alone does not show that they follow a power law.");

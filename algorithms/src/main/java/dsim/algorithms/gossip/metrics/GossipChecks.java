@@ -27,11 +27,10 @@ final class GossipChecks {
                                 .duplicate()
                                 .map(each ->
                                         each.peer().host() + " accepted " + each.message() + " as new a second time")
-                                .orElseGet(
-                                        () -> deliveries.count() == 0
-                                                ? "no peer accepted a message"
-                                                : "peers accepted a message " + Numbers.counted(deliveries.count(), "time")
-                                                        + ", and no peer the same one twice"),
+                                .orElseGet(() -> deliveries.count() == 0
+                                        ? "no peer accepted a message"
+                                        : "peers accepted a message " + Numbers.counted(deliveries.count(), "time")
+                                                + ", and no peer the same one twice"),
                         deliveries -> deliveries.duplicate().map(Duplicate::peer))
                 .judging("delivery", observed::count)
                 .advising("Run until a message has reached another peer");
@@ -119,7 +118,8 @@ final class GossipChecks {
             if (failures.crashes() == 0) {
                 return "no peer crashed";
             }
-            return "the seeds removed " + failures.removals() + " of " + Numbers.counted(failures.crashes(), "crashed peer")
+            return "the seeds removed " + failures.removals() + " of "
+                    + Numbers.counted(failures.crashes(), "crashed peer")
                     + (unwatched == 0 ? "" : "; " + unwatched + " had no live neighbour that could report the crash");
         }
 

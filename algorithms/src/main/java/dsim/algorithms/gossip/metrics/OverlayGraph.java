@@ -151,7 +151,9 @@ public abstract class OverlayGraph implements TraceSink {
     public ImmutableList<Section> pictures() {
         GraphDiagram drawing = new GraphDiagram("The overlay at the end", nodes());
         Tally tally = tally();
-        return tally.indexOf(1) < tally.distinct() ? ImmutableList.of(drawing, chart(tally)) : ImmutableList.of(drawing);
+        return tally.indexOf(1) < tally.distinct()
+                ? ImmutableList.of(drawing, chart(tally))
+                : ImmutableList.of(drawing);
     }
 
     private static Chart chart(Tally tally) {

@@ -57,7 +57,9 @@ final class AlphaAnswer {
         Attachment rule = fit.theory().rule();
         String name = rule.attach() == Attachment.Rule.PREFERENTIAL
                 ? "Preferential attachment"
-                        + (rule.attractiveness() == 0 ? "" : " with a\u00a0=\u00a0" + Numbers.exact(rule.attractiveness()))
+                        + (rule.attractiveness() == 0
+                                ? ""
+                                : " with a\u00a0=\u00a0" + Numbers.exact(rule.attractiveness()))
                 : "The rule " + fit.theory().title();
         return name + " builds a power law, with α\u00a0=\u00a0"
                 + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " for " + Numbers.grouped(fit.n())

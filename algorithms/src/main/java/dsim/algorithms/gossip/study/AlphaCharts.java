@@ -41,7 +41,8 @@ final class AlphaCharts {
                 .filter(fit -> fit.study().isPresent())
                 .map(fit -> TailCharts.survival(
                         "",
-                        "Degrees of " + Numbers.grouped(fit.n()) + " peers: " + fit.theory().title()
+                        "Degrees of " + Numbers.grouped(fit.n()) + " peers: "
+                                + fit.theory().title()
                                 + (fit.isEven() ? " (no power law, so the fit means nothing)" : ""),
                         "degree x",
                         fit.tally(),

@@ -62,7 +62,9 @@ enum AlphaClaim {
     private static String conclusion(DegreeFit fit) {
         if (!LARGE.sizes.contains(fit.n())) {
             return "A test of " + MAIN_PART + " needs more than " + LARGE.sizes.lowerEndpoint() + " peers.";
-        } else if (fit.isEven() || fit.study().isEmpty() || fit.study().get().finding() == PowerLawStudy.Finding.REJECTED) {
+        } else if (fit.isEven()
+                || fit.study().isEmpty()
+                || fit.study().get().finding() == PowerLawStudy.Finding.REJECTED) {
             return "Connecting to the top half builds no power law, so " + MAIN_PART + " does not hold.";
         } else if (!fit.isPowerLaw()) {
             return "It remains open whether connecting to the top half builds a power law here, so " + MAIN_PART
@@ -77,13 +79,16 @@ enum AlphaClaim {
         return report.topHalf().map(rule -> {
             Map<AlphaClaim, Integer> tested = testedSizes(report);
             List<String> measured = report.of(rule).stream()
-                    .filter(fit -> tested.containsValue(fit.n()) && fit.usualAlpha().isPresent())
+                    .filter(fit ->
+                            tested.containsValue(fit.n()) && fit.usualAlpha().isPresent())
                     .map(fit -> Numbers.grouped(fit.usualAlpha().orElseThrow(), 2) + " with " + Numbers.grouped(fit.n())
                             + "\u00a0peers")
                     .toList();
             return "A published lab claims that top-half gives α\u00a0=\u00a04.8 with 4 peers, 3 with just over 20, and"
                     + " between 2 and 3 with more."
-                    + (measured.isEmpty() ? "" : " The usual fit (Python's powerlaw.Fit) gives " + list(measured) + ".");
+                    + (measured.isEmpty()
+                            ? ""
+                            : " The usual fit (Python's powerlaw.Fit) gives " + list(measured) + ".");
         });
     }
 

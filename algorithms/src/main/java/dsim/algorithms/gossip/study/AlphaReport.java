@@ -65,7 +65,9 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     /** The largest overlay of each rule that passes the test for a power law. */
     ImmutableList<DegreeFit> powerLaws() {
         return rules().stream()
-                .flatMap(rule -> of(rule).reverse().stream().filter(DegreeFit::isPowerLaw).limit(1))
+                .flatMap(rule -> of(rule).reverse().stream()
+                        .filter(DegreeFit::isPowerLaw)
+                        .limit(1))
                 .collect(toImmutableList());
     }
 

@@ -101,8 +101,8 @@ public final class RecordingReplay {
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
             Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, header(console, file));
-            LiveObserver observer = command.flatMap(mode -> mode.observer(console))
-                    .orElse(event -> {});
+            LiveObserver observer =
+                    command.flatMap(mode -> mode.observer(console)).orElse(event -> {});
             LiveReplayRun replay = run(console, file, drawn, observer, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             Optional<Divergence> divergence = divergence(replay);

@@ -43,9 +43,13 @@ import java.util.stream.IntStream;
  * @param values the overrides of each student
  * @param cells the other cells of each student, by the name of their column, or else by its number
  */
-public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<String, String> values, ImmutableTable<String, String, String> cells) {
+public record ClassList(
+        ImmutableSet<String> students,
+        ImmutableListMultimap<String, String> values,
+        ImmutableTable<String, String, String> cells) {
 
-    public static final ClassList NONE = new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of());
+    public static final ClassList NONE =
+            new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of());
 
     private static final int MEBIBYTES = 16;
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
@@ -88,7 +92,10 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
         } catch (CsvParseException e) {
             throw new TableException(rows.line + 1, "a cell that begins with a quote has to end with one");
         }
-        return new ClassList(ImmutableSet.copyOf(rows.students), ImmutableListMultimap.copyOf(rows.values), ImmutableTable.copyOf(rows.cells));
+        return new ClassList(
+                ImmutableSet.copyOf(rows.students),
+                ImmutableListMultimap.copyOf(rows.values),
+                ImmutableTable.copyOf(rows.cells));
     }
 
     /** The rows that have been read. */
@@ -117,7 +124,9 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
             if (student.contains("=")) {
                 throw new TableException(line, "expected the student's folder, a comma, and then PATH=VALUE");
             }
-            boolean isHeading = students.isEmpty() && header.isEmpty() && OTHER_HEADING.matcher(student).matches();
+            boolean isHeading = students.isEmpty()
+                    && header.isEmpty()
+                    && OTHER_HEADING.matcher(student).matches();
             if (!student.isEmpty() && !isHeading) {
                 students.add(student);
             }
@@ -130,7 +139,8 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
                 }
                 if (PATH.matcher(column).matches()) {
                     boolean repeatsPath = cell.regionMatches(true, 0, column + "=", 0, column.length() + 1);
-                    values.put(student, inLowerCase(column) + "=" + cell.substring(repeatsPath ? column.length() + 1 : 0));
+                    values.put(
+                            student, inLowerCase(column) + "=" + cell.substring(repeatsPath ? column.length() + 1 : 0));
                     hasValue = true;
                 } else if (VALUE.matcher(cell).lookingAt()) {
                     values.put(student, cell);
@@ -184,10 +194,13 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
 
     /** This list with the groups in its paths spelled as in the scenario. */
     public ClassList withGroups(Set<String> groups) {
-        Multimap<String, String> spelled = Multimaps.transformValues(values, value -> GROUP.matcher(value)
-                .replaceFirst(found -> groups.contains(found.group())
-                        ? found.group()
-                        : Iterables.find(groups, group -> Ascii.equalsIgnoreCase(group, found.group()), found.group())));
+        Multimap<String, String> spelled = Multimaps.transformValues(
+                values,
+                value -> GROUP.matcher(value)
+                        .replaceFirst(found -> groups.contains(found.group())
+                                ? found.group()
+                                : Iterables.find(
+                                        groups, group -> Ascii.equalsIgnoreCase(group, found.group()), found.group())));
         return new ClassList(students, ImmutableListMultimap.copyOf(spelled), cells);
     }
 
@@ -207,9 +220,7 @@ public record ClassList(ImmutableSet<String> students, ImmutableListMultimap<Str
 
     /** The students of the list who are not among these. */
     public Set<String> without(List<String> some) {
-        return Sets.difference(
-                students,
-                ImmutableSet.copyOf(Lists.transform(some, ClassList::composed)));
+        return Sets.difference(students, ImmutableSet.copyOf(Lists.transform(some, ClassList::composed)));
     }
 
     /** File systems and editors differ in how they encode accents. */

@@ -59,7 +59,7 @@ final class JvmProcess implements NodeProcess {
     private final Path log;
     private final Process process;
     private final Future<?> timer;
-    
+
     /** The limit of the read or write in progress. */
     private volatile Optional<ProcessorLimit> pending = Optional.empty();
 

@@ -51,7 +51,8 @@ final class FrameHeaders {
         String text = new String(write, StandardCharsets.ISO_8859_1);
         if (DECIMAL.matcher(text).matches()) {
             return List.of(Integer.parseInt(text.strip()));
-        } else if (!BINARY_WIDTHS.contains(write.length) || CharMatcher.inRange(' ', '~').matchesAllOf(text)) {
+        } else if (!BINARY_WIDTHS.contains(write.length)
+                || CharMatcher.inRange(' ', '~').matchesAllOf(text)) {
             return List.of();
         }
         byte[] reversed = write.clone();

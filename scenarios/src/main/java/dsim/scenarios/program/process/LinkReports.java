@@ -75,8 +75,10 @@ final class LinkReports {
 
     private void forget(String reporter, String neighbour, Host host) {
         reported.remove(reporter, neighbour);
-        programs.stream().filter(node -> node.name().equals(reporter)).forEach(node -> unknown.get(reporter)
-                .removeIf(value -> find(node, host, value).equals(Optional.of(neighbour))));
+        programs.stream()
+                .filter(node -> node.name().equals(reporter))
+                .forEach(node -> unknown.get(reporter)
+                        .removeIf(value -> find(node, host, value).equals(Optional.of(neighbour))));
     }
 
     /** Reports the links whose other end has become known, and returns the first value that still names no node. */
@@ -87,12 +89,13 @@ final class LinkReports {
 
     /** Words the warning about a value. A wrong pattern spoils all values, so all nodes share one warning that quotes the first. */
     String warning(WatchRule.Key key, String value) {
-        return "values that are not the name, id, address or port of one node were ignored. The first was '" + key + ": "
-                + Ascii.truncate(firstIgnored.computeIfAbsent(key, any -> value), QUOTED, "...") + "'";
+        return "values that are not the name, id, address or port of one node were ignored. The first was '" + key
+                + ": " + Ascii.truncate(firstIgnored.computeIfAbsent(key, any -> value), QUOTED, "...") + "'";
     }
 
     private Optional<String> find(ProgramNode reporter, Host host, String value) {
-        List<String> words = WORD.matcher(value).results().map(MatchResult::group).toList();
+        List<String> words =
+                WORD.matcher(value).results().map(MatchResult::group).toList();
         String word = words.size() == 1 ? words.get(0) : value;
         return Optional.of(word)
                 .filter(host::isNode)
@@ -118,7 +121,8 @@ final class LinkReports {
     /** Without a rule for {@code id}, the number in a node's name is its identity within its group. */
     private Optional<String> byNumber(ProgramNode reporter, String number) {
         return programs.stream()
-                .filter(node -> node.group().equals(reporter.group()) && !node.config().has(WatchRule.Key.ID))
+                .filter(node ->
+                        node.group().equals(reporter.group()) && !node.config().has(WatchRule.Key.ID))
                 .filter(node -> String.valueOf(node.number()).equals(number))
                 .map(ProgramNode::name)
                 .findFirst();

@@ -128,7 +128,8 @@ final class MessageNaming {
         if (!config.edition().isAtLeast(ProgramSettings.Edition.FIFTH) || typesInFaults.contains(byStructure)) {
             return Optional.of(byStructure);
         }
-        return Optional.of(TypeByValue.ofHttpResource(text).map(MessageNaming::word).orElse(byStructure));
+        return Optional.of(
+                TypeByValue.ofHttpResource(text).map(MessageNaming::word).orElse(byStructure));
     }
 
     private static String word(String text) {

@@ -65,7 +65,9 @@ final class ProgramOutput {
     }
 
     void onEndOfRun() {
-        run.links().onEndOfRun(node, machine).ifPresent(value -> run.warn(node, run.links().warning(WatchRule.Key.LINK, value)));
+        run.links()
+                .onEndOfRun(node, machine)
+                .ifPresent(value -> run.warn(node, run.links().warning(WatchRule.Key.LINK, value)));
     }
 
     /**

@@ -46,7 +46,8 @@ final class TypeByValue {
     private static final Pattern HTTP_REQUEST = Pattern.compile("([A-Z]{3,7}) [^ ?]+(\\S*) HTTP/1");
 
     /** The file at the end of a request's path. A name with digits, such as {@code part7.bin}, is data and no type. */
-    private static final Pattern HTTP_FILE = Pattern.compile("[A-Z]+ (?:[^ ?]*/)?([A-Za-z][A-Za-z_.-]*\\.[A-Za-z]\\w*)[ ?]");
+    private static final Pattern HTTP_FILE =
+            Pattern.compile("[A-Z]+ (?:[^ ?]*/)?([A-Za-z][A-Za-z_.-]*\\.[A-Za-z]\\w*)[ ?]");
 
     private record Field(String name, String value) {}
 
@@ -107,7 +108,9 @@ final class TypeByValue {
         if (file.lookingAt()) {
             return isPost && statesType ? Optional.empty() : Optional.of(method + "_" + file.group(1));
         }
-        return isPost || statesType ? Optional.empty() : Payloads.statedType(request.group()).filter(method::equals);
+        return isPost || statesType
+                ? Optional.empty()
+                : Payloads.statedType(request.group()).filter(method::equals);
     }
 
     private static String httpBody(String text) {

@@ -100,7 +100,8 @@ class DurableDiskTest {
             node.step(30_001);
             Files.writeString(node.file, "old ");
             node.step(280);
-            Path hosts = Files.createDirectory(node.file.resolveSibling("../etc")).resolve("hosts");
+            Path hosts =
+                    Files.createDirectory(node.file.resolveSibling("../etc")).resolve("hosts");
             Files.writeString(hosts, "names");
             assertThat(node.losePower()).containsExactly(Unsynced.NOTHING);
             return Files.readString(node.file) + Files.readString(hosts);
