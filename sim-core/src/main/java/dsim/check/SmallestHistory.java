@@ -45,10 +45,12 @@ final class SmallestHistory {
 
     /**
      * Removes a part, except the writes that a remaining call may have seen. If the rest is contradictory, so is the whole. A failed
-     * write of a value that was seen stays too, because it shows where the value came from.
+     * write of a value that was seen stays too, because it shows where the value came from. The call that was answered last always
+     * stays, because the history was linearizable until that answer.
      */
     private static ImmutableList<Call> without(ImmutableList<Call> calls, int from, int to) {
         Set<Call> part = new HashSet<>(calls.subList(from, to));
+        calls.stream().filter(Call::isFinished).max(Comparator.comparingLong(Call::end)).ifPresent(part::remove);
         List<Call> others = calls.stream().filter(call -> !part.contains(call)).toList();
         Set<Optional<String>> seen = others.stream()
                 .filter(call -> call.dependsOnValue() && !call.isMismatch())
