@@ -24,7 +24,8 @@ class FaultTriggerTest {
         Set<FaultKind> expected = EnumSet.noneOf(FaultKind.class);
         scenario.faults().entries().forEach(entry -> expected.add(entry.fault().kind()));
         expected.retainAll(TRIGGERS);
-        if (kind == FaultKind.CRASH) {
+        if (kind == FaultKind.CRASH || kind == FaultKind.POWER_LOSS) {
+            expected.add(FaultKind.CRASH); // a power loss is a crash too
             expected.add(FaultKind.RESTART); // at the end of the example's duration
         }
 
