@@ -171,7 +171,7 @@ def _verdict(error: AssertionError | _Open) -> _Verdict:
 
 
 def _worst(verdicts: list[_Verdict]) -> _Verdict:
-    """Of several failures, the earliest may have caused the others."""
+    """Picks the worst verdict. Among failures that is the earliest, which may have caused the others."""
     return min(
         verdicts,
         key=lambda each: ((FAILED, OPEN, PASSED).index(each.status), math.inf if each.time is None else each.time),

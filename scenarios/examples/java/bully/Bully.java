@@ -18,7 +18,7 @@ public final class Bully {
     private final int id;
     private final int members;
 
-    /** Its only thread does all but receiving, so the fields need no lock. */
+    /** A single thread that does everything except receiving, so the fields need no lock. */
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor();
 
     private int leader = NOBODY;

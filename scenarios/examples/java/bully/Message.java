@@ -1,6 +1,6 @@
 import java.io.Serializable;
 
-/** What one member sends to another. */
+/** A message from one member to another. */
 public record Message(Type type, int from) implements Serializable {
 
     public enum Type {

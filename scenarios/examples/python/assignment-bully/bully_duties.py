@@ -20,16 +20,16 @@ RANKS = ["m2", "p2", "p4", "m1", "p1", "p3"]
 """The members of lab.yaml, from the lowest to the highest."""
 
 WITNESS = "m1"
-"""It is up all the time, and never the highest."""
+"""This member is up all the time, and never the highest."""
 
 AT_ONCE = 0.4
-"""So many seconds are shorter than any timeout or feigned failure."""
+"""This time, in seconds, is shorter than any timeout or feigned failure."""
 
 TOGETHER = 3
 """Changes within so many seconds count as one."""
 
 SETTLED = 10
-"""So many seconds after a change, the election is over."""
+"""An election is over this many seconds after a change."""
 
 LATE_ROUNDS_MAX = 3
 """If the announcement overtakes an answer, a member may repeat its election after a timeout, but only a few times."""

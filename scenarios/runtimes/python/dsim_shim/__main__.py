@@ -1,6 +1,6 @@
 """Starts the fork server with the same memory addresses each time, where Linux allows that.
 
-The hash of a built-in class is its address, and before 3.12 so is that of None. It decides the order of a set of such
+A built-in class is hashed by its address, and before 3.12 so is None. It decides the order of a set of such
 values, or of tuples that have them.
 """
 

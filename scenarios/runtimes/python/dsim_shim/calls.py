@@ -23,7 +23,7 @@ class Calls(NamedTuple):
     """Another module of the shim replaces them."""
 
     harmless: str
-    """They compute, read what does not change, or work on a descriptor that leads to the node's disk."""
+    """The calls that only compute, read constants, or work on a descriptor of the node's disk."""
 
     refused: str = ""
 

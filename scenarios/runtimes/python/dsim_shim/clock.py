@@ -23,7 +23,7 @@ _WALL_CLOCKS = (time.CLOCK_REALTIME, 5, 8, 11) if sys.platform == "linux" else (
 """Linux also has CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM and CLOCK_TAI."""
 
 restarted_nanos = 0
-"""The time from the first start of the node to that of this process."""
+"""The time from the first start of the node to the start of this process."""
 
 offset = 0
 """The wall clock minus the uptime, in nanoseconds."""
@@ -62,7 +62,7 @@ def _clock_ns(clock: int) -> int:
 
 
 def _usage(who: int) -> resource.struct_rusage:
-    """It agrees with `time.process_time`."""
+    """Returns a usage of resources that agrees with `time.process_time`."""
     fields: Any = (0.0 if who == resource.RUSAGE_CHILDREN else scheduler.now / 1e9, 0.0, *[0] * 14)
     return resource.struct_rusage(fields)
 

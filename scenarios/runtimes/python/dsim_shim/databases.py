@@ -28,7 +28,7 @@ _FUNCTIONS = (
 )  # fmt: skip
 
 _callbacks: list[object] = []
-"""They must live as long as SQLite has their addresses."""
+"""The callbacks, which must live as long as SQLite has their addresses."""
 
 _users: dict[int, scheduler.Task] = {}
 """The thread that is in a call of each connection, by its address."""
@@ -123,7 +123,7 @@ def _announce_syncs(table: Any) -> None:
 
 
 def _redirect_connect(sqlite: Any) -> None:
-    """For a Python that hides the functions of SQLite."""
+    """Redirects `connect` instead, for a Python that hides the functions of SQLite."""
     connect = sqlite.connect
 
     def refuse_attach(action: int, name: str | None, *_: object) -> int:

@@ -75,7 +75,7 @@ def _close(descriptor: int) -> None:
 
 
 def _on_copy(descriptor: int, copy: int) -> int:
-    """If the copy was standard output and now leads to a file, its lines count as those of that file."""
+    """If the copy was standard output and now leads to a file, its lines count as lines of that file."""
     originals.on_copy(descriptor, copy)
     if descriptor in terminal.descriptors:
         terminal.descriptors[copy] = terminal.descriptors[descriptor]
@@ -166,7 +166,7 @@ def _fcntl_of_file(descriptor: int, command: int, argument: Any = 0) -> Any:
 
 
 def _ioctl_of_file(descriptor: int, request: int, *args: Any) -> Any:
-    """Some requests change a file that is open for reading. Those for terminals fail."""
+    """Some requests change a file that is open for reading. Requests for terminals fail."""
     if descriptor > 2 and request not in (termios.FIONREAD, termios.FIOCLEX, termios.TIOCGWINSZ):
         originals.make_own(descriptor, "fcntl.ioctl")
     return real_ioctl(descriptor, request, *args)

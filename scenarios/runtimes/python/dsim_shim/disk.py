@@ -34,7 +34,7 @@ top = ""
 _views: dict[str, str] = {}
 
 copy_listeners: list[Callable[[str], None]] = []
-"""They get the real path of each new copy of a user's file."""
+"""These listeners get the real path of each new copy of a user's file."""
 
 
 def mount(directory: str, working_directory: str, *, shared: bool) -> None:
@@ -91,7 +91,7 @@ def hidden_links(status: os.stat_result) -> int:
 
 
 def inode_to_show(status: os.stat_result) -> Inode:
-    """A copy has that of its original, or a program that follows the file would take it for a new one."""
+    """A copy shows its original's inode, or a program that follows the file would take it for a new file."""
     with contextlib.suppress(OSError):
         device, number = readlink(_record("source", inode(status))).split()
         return int(device), int(number)

@@ -50,7 +50,7 @@ is_edition_4 = False
 descriptors: dict[int, Endpoint] = {}
 
 inheritable: set[int] = set()
-"""It has no effect, since no other program is started."""
+"""Being inheritable has no effect, since no other program is started."""
 
 limit: int | None = None
 """The soft limit of descriptors. The three standard streams count, and other files do not."""

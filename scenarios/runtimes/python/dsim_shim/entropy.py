@@ -11,7 +11,7 @@ from . import reports
 from .patching import after_import, hide, replace, replace_in_c_class
 
 PROCESSORS = 8
-"""It decides the size of thread pools."""
+"""The number of processors that a program sees, which decides the size of thread pools."""
 
 _KEYS = "cryptography.hazmat.primitives.asymmetric."
 

@@ -22,7 +22,7 @@ from .patching import after_import, extend, hide, replace
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
 _HIDDEN = ("dsim-runs", "__pycache__")
-"""They appear between a run and its replay."""
+"""Programs must not see these folders, because they appear between a run and its replay."""
 
 _STANDARD_STREAMS = {"/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
@@ -88,7 +88,7 @@ def _os_open(path: Any, flags: int, mode: int = 0o666, **options: Any) -> Any:
 
 
 def _stat(path: Any, **options: Any) -> os.stat_result:
-    """All three times of a file are that of its last modification."""
+    """Reports the time of the last modification for all three times of a file."""
     real = stat(path, **options)
     is_own = originals.is_own(path) if isinstance(path, int) else disk.is_own(path)
     seconds = (timestamps.of_own(path) if is_own else disk.ORIGINAL_NANOS) / 1e9

@@ -25,7 +25,7 @@ native_packages = {
     "zmq", "grpc", "gevent", "eventlet", "uvloop", "pycurl", "pycares", "pynng", "mpi4py", "psycopg", "psycopg2",
     "MySQLdb", "confluent_kafka",
 }  # fmt: skip
-"""They have sockets or threads of their own."""
+"""These modules have sockets or threads of their own."""
 
 _REFUSED_FUNCTIONS = {
     "_posixshmem.shm_open": "multiprocessing.shared_memory",

@@ -52,7 +52,7 @@ def acquire(file: Any, attempt: Callable[[int], object], *, waits: bool) -> Any:
 
 
 def release_all() -> None:
-    """For a process that has ended while the real one stays."""
+    """Releases the locks of a process that has ended while the real one stays."""
     for descriptor, file in _locked.items():
         with contextlib.suppress(OSError):
             if disk.inode(fstat(descriptor)) == file:

@@ -25,10 +25,10 @@ SHARES = (0.02, 0.1, 0.3)
 """The shares of armed places. With a small one, a long program has budget left for its rare places."""
 
 STALLS_PER_PLACE = 8
-"""So many visits of an armed place stall; later ones ever more rarely."""
+"""The number of visits for which an armed place always stalls. Later visits stall ever more rarely."""
 
 LONGEST_STALL = 100 * scheduler.MILLISECOND
-"""Also the size of the budget."""
+"""The longest stall, which is also the size of the budget."""
 
 REFILL = 0.2
 """The share of the passing time that returns to the budget."""

@@ -1,4 +1,4 @@
-"""`os.fork`: the processes of a node are real, and take turns. What the kernel knows travels with the turn.
+"""`os.fork`: the processes of a node are real, and take turns. The kernel's state travels with the turn.
 
 A process whose threads all wait gives each of its children a turn, and then returns its own to its parent or to dsim.
 """

@@ -37,7 +37,7 @@ _ANCILLARY_OPTIONS = [
         (_socket.IPPROTO_IPV6, "IPV6_RECVTCLASS", 66),
     )
 ]
-"""With them, `recvmsg` returns more than the data. The numbers are those of Linux."""
+"""With these options, `recvmsg` returns more than the data. The numbers are the same as on Linux."""
 
 _PROTOCOLS = (0, _socket.IPPROTO_TCP, _socket.IPPROTO_UDP, getattr(_socket, "IPPROTO_MPTCP", 0))
 _DEFAULT_OPTIONS = {
@@ -59,7 +59,7 @@ _DEFAULT_OPTIONS = {
 _UNSUPPORTED_FLAGS = _socket.MSG_OOB | _socket.MSG_TRUNC
 
 _DETECTED = -1
-"""In the place of a family: that of the descriptor."""
+"""Stands for the family of the given descriptor."""
 
 _NONBLOCK = getattr(_socket, "SOCK_NONBLOCK", 0)
 _NO_SIGNAL = getattr(_socket, "MSG_NOSIGNAL", 0)

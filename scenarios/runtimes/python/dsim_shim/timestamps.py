@@ -72,7 +72,7 @@ def add_writer(descriptor: int, real: str, opened_nanos: int) -> None:
 
 
 def of_own(target: int | str) -> int:
-    """The time of a file of the node, in nanoseconds. What native code has changed gets its time only now."""
+    """The time of a file of the node, in nanoseconds. A file that native code has changed gets its time only now."""
     settle()
     _stamp(target, clock.peek_ns())
     return stat(target).st_mtime_ns

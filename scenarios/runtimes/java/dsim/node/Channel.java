@@ -12,7 +12,7 @@ import java.io.InputStreamReader;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to dsim: lines of words, with texts and bytes in hexadecimal. The protocol is that of {@code channel.py}. */
+/** The connection to dsim: lines of words, with texts and bytes in hexadecimal. {@code channel.py} describes the protocol. */
 public final class Channel {
 
     private static final int UNSENT_MAX = 1 << 16;
@@ -53,12 +53,12 @@ public final class Channel {
         append(command, words);
     }
 
-    /** As {@link #send}, but ahead of what is deferred. */
+    /** Sends a command as {@link #send} does, but ahead of the deferred commands. */
     public static void sendAhead(String command, Object... words) {
         append(command, words);
     }
 
-    /** Lets an action send its commands just before the next other one. */
+    /** Defers an action, so that it sends its commands just before the next command. */
     public static void defer(Runnable sender) {
         sendDeferred();
         deferred = sender;
@@ -78,7 +78,7 @@ public final class Channel {
         return askAhead(command, words);
     }
 
-    /** As {@link #ask}, but ahead of what is deferred. */
+    /** Asks as {@link #ask} does, but ahead of the deferred commands. */
     public static String askAhead(String command, Object... words) {
         append(command, words);
         return receive()[0];

@@ -15,7 +15,10 @@ final class Cycles {
         this.awaitedBy = awaitedBy;
     }
 
-    /** In each cycle, a task waits for the next one, and the last for the first. Of cycles that overlap, some may be left out. */
+    /**
+     * Finds the cycles of waiting tasks. In each cycle, a task waits for the next one, and the last for the first. Of cycles that
+     * overlap, some may be left out.
+     */
     static List<List<Task>> find(Function<Task, List<Task>> awaitedBy) {
         Cycles search = new Cycles(awaitedBy);
         for (Task task : Scheduler.TASKS) {

@@ -1,6 +1,8 @@
 package dsim.node;
 
-/** The key {@code edition} of the node's group. What a program sees changes only with it, so that old records replay. */
+/**
+ * The key {@code edition} of the node's group. The behaviour that a program sees changes only with the edition, so that old records replay.
+ */
 public final class Edition {
 
     private static long number;

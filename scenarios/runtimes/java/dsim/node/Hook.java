@@ -15,13 +15,13 @@ public @interface Hook {
 
     /** Where the hook is called. */
     enum Place {
-        /** In the place of the target's body. The hook takes the first arguments, as many as it needs. */
+        /** The hook replaces the target's body. The hook takes the first arguments, as many as it needs. */
         BODY,
         /** Before the target's body, with the first arguments. */
         ENTRY,
         /** When the target returns normally, with the first arguments. */
         RETURN,
-        /** In the place of each call of the target. The hook takes the receiver, if there is one, and all arguments. */
+        /** The hook replaces each call of the target. The hook takes the receiver, if there is one, and all arguments. */
         CALL,
         /** Before each call of the target. The hook replaces each argument of its type. */
         ARGUMENT,
@@ -29,14 +29,14 @@ public @interface Hook {
         RESULT
     }
 
-    /** For {@link #in}: the classes of programs and their libraries. */
+    /** The value of {@link #in} that selects the classes of programs and their libraries. */
     String PROGRAMS = "programs";
 
     Place at();
 
     /**
      * The targets, such as {@code java/lang/Object.wait(J}: a class or {@code *}, a method, and perhaps the beginning of its
-     * descriptor. What differs between releases of the JDK has alternatives, with {@code |} between them.
+     * descriptor. If a name differs between releases of the JDK, list the alternatives with {@code |} between them.
      */
     String[] of();
 

@@ -159,7 +159,7 @@ public final class Identities {
         return Entropy.mix((isOfProgram ? seed : 0) + nameOf(type).hashCode()) + member.hashCode();
     }
 
-    /** Without the address of a hidden class, and the count of all lambdas. */
+    /** The name of a class, without the parts that vary between runs: the address of a hidden class and the running number of a lambda. */
     private static String nameOf(Class<?> type) {
         String name = type.getName();
         int address = name.indexOf('/');

@@ -115,7 +115,7 @@ public final class Memory {
         }
     }
 
-    /** It would take time, and change nothing that the program can see. */
+    /** Skips a requested garbage collection. It would take time, and change nothing that the program can see. */
     @Hook(at = CALL, of = "java/lang/Runtime.gc", firstEdition = 4)
     public static void skipCollection(Runtime runtime) {}
 

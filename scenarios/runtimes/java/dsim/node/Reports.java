@@ -24,7 +24,7 @@ public final class Reports {
     private static final String RUNTIME = "dsim.node.";
     private static final String LIBRARY = "a thread of a library";
 
-    /** The outermost classes of the program, without those of its libraries. */
+    /** The outermost classes of the program, without the classes of its libraries. */
     private static final Set<String> OWN_CLASSES = new HashSet<>();
 
     private static final Set<String> WARNED = new HashSet<>();
@@ -45,7 +45,7 @@ public final class Reports {
         cache = cacheDirectory;
     }
 
-    /** Also hides the folder of the scenario, and the forms that both directories have in URLs. */
+    /** Makes reports hide the folder of the scenario, and the forms that both directories have in URLs. */
     public static void addFolder(String folder) {
         for (String directory : List.of(cwd, folder)) {
             String name = Path.of(cwd).relativize(Path.of(directory)).toString();
@@ -134,7 +134,7 @@ public final class Reports {
         return Channel.sendLast("unsupported", portable(what), portable(placeOrLibrary(stack)));
     }
 
-    /** Reports an exception that the program has not caught. Its place is that of the innermost cause that has one. */
+    /** Reports an exception that the program has not caught. The reported place comes from the innermost cause that has a place. */
     public static void exception(Throwable error) {
         Throwable cause = error;
         Throwable next = error.getCause();

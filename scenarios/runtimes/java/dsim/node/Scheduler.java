@@ -28,7 +28,10 @@ public final class Scheduler {
     /** How often a thread has continued. */
     static long turns;
 
-    /** Null while the JVM boots. The threads that it starts then, such as the finalizer, never get the baton. */
+    /**
+     * Called when no thread is ready; null while the JVM boots. The threads that it starts then, such as the finalizer, never get
+     * the baton.
+     */
     private static @Nullable LongConsumer idle;
 
     private static volatile @Nullable Thread holder;
@@ -174,7 +177,7 @@ public final class Scheduler {
         return deadline;
     }
 
-    /** Also waits for the real death of the previous holder, or {@code isAlive} would race with it. */
+    /** Waits for the baton. It also waits for the real death of the previous holder, or {@code isAlive} would race with it. */
     private static void awaitBaton() {
         while (holder != Thread.currentThread()) {
             Unsafe.getUnsafe().park(false, 0);

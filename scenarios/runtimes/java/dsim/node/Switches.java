@@ -17,10 +17,10 @@ public final class Switches {
     /** The shares of armed places. With a small one, a long program has budget left for its rare places. */
     private static final double[] SHARES = {0.02, 0.1, 0.3};
 
-    /** So many visits of an armed place stall; later ones ever more rarely. */
+    /** The number of visits for which an armed place always stalls. Later visits stall ever more rarely. */
     private static final int STALLS_PER_PLACE = 8;
 
-    /** Also the size of the budget. */
+    /** The longest stall, which is also the size of the budget. */
     private static final long LONGEST_STALL_NANOS = 100_000_000;
 
     /** One part in so many of the passing time returns to the budget. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A thread as the scheduler knows it. */
 final class Task {
 
-    /** Null for the first thread until the JVM has booted. */
+    /** The thread of this task; null for the first thread until the JVM has booted. */
     @Nullable
     Thread thread;
 
@@ -19,7 +19,7 @@ final class Task {
     long deadline;
     Thread.State state = Thread.State.RUNNABLE;
 
-    /** Of {@code LockSupport}. */
+    /** Whether the task holds the permit of {@code LockSupport}. */
     boolean hasPermit;
 
     boolean isNew = true;

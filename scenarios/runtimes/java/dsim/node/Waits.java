@@ -125,7 +125,7 @@ public final class Waits {
         return isLock(lock) ? (Thread) PrivateField.LOCK_OWNER.get(lock) : null;
     }
 
-    /** The lock knows its first reader. Each other one has a thread-local counter while it reads. */
+    /** The lock knows its first reader. Each other reader has a thread-local counter while it reads. */
     private static boolean isReader(Thread thread, Object lock) {
         Object locals = PrivateField.THREAD_LOCALS.get(thread);
         Object counter = PrivateField.READ_COUNTERS.get(lock);

@@ -28,7 +28,7 @@ class Frame(NamedTuple):
     """Whether the client has no further requests."""
 
     outcome: Outcome | None = None
-    """It ends the call. From a client, it is a cancellation."""
+    """An outcome ends the call. From a client, it is a cancellation."""
 
 
 def encode(frame: Frame) -> bytes:

@@ -8,7 +8,7 @@ from typing import Any
 from . import _notices
 
 __path__: list[str] = [__file__]
-"""It makes this module a package, so that the import of a submodule is refused and does not just fail."""
+"""Makes this module a package, so that the import of a submodule is refused and does not just fail."""
 
 
 def __getattr__(name: str) -> Any:

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Access(String given, String name, Path real, boolean isOwn, boolean isChange) {
 
-    /** They appear between a run and its replay. */
+    /** The folder of records. Programs must not see it, because it appears between a run and its replay. */
     private static final String RECORDS = "dsim-runs";
 
     private static @Nullable Access latest;
 
-    /** Null if the latest path has not been translated. */
+    /** The latest access; null if the latest path has not been translated. */
     static @Nullable Access latest() {
         return Disk.isActive() ? latest : null;
     }
@@ -66,7 +66,7 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
         }
     }
 
-    /** Its generators open the devices, but {@code Entropy} keeps them from reading. */
+    /** Whether the JDK itself opens the file. Its random generators open the devices, but {@code Entropy} keeps them from reading. */
     private static boolean isOpenedByJdk() {
         return Stream.of(new Throwable().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith("sun.security.provider."));

@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's own view of the file system: copy on write, in a directory that survives a crash. The layout is that of {@code
- * disk.py}, so that checkers read it and programs of both languages can share it.
+ * The node's own view of the file system: copy on write, in a directory that survives a crash. The layout is the same as in
+ * {@code disk.py}, so that checkers read it and programs of both languages can share it.
  *
  * <p>The view begins as a symbolic link to the real tree. Before a change, each directory on the way becomes a real one with a link
  * for each entry, and the file becomes a copy. So the operating system does all reading and listing.
@@ -47,7 +47,7 @@ public final class Disk {
     /** Whether the node may lose power. */
     public static boolean announcesSyncs;
 
-    /** Null while the JVM boots. */
+    /** The disk of this node; null while the JVM boots. */
     private static @Nullable Disk mounted;
 
     /** Whether the runtime itself uses files, with real paths. */

@@ -21,13 +21,13 @@ public final class FileOutput {
 
     private static final String STREAM = "java/io/FileOutputStream.";
 
-    /** By the number of their descriptor. The entry of a closed file is replaced when the number is used again. */
+    /** The open files, by the number of their descriptor. The entry of a closed file is replaced when the number is used again. */
     private static final Map<Integer, FileOutput> FILES = new TreeMap<>();
 
     private final Access access;
     private final Lines lines;
 
-    /** Null until the first write. */
+    /** Whether the file contains text; null until the first write. */
     private @Nullable Boolean isText;
 
     private FileOutput(Access access) {

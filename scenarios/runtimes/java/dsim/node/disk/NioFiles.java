@@ -131,7 +131,7 @@ public final class NioFiles {
         }
     }
 
-    /** All times of a file are that of its last modification. */
+    /** Reports the time of the last modification for all times of a file. */
     @Hook(
             at = BODY,
             of = {ATTRIBUTES + "lastAccessTime", ATTRIBUTES + "creationTime", ATTRIBUTES + "ctime"},

@@ -49,7 +49,7 @@ public final class Announcements {
         }
     }
 
-    /** Where the bytes go in the end; the stream itself for a nested object, and for subclasses such as that of RMI. */
+    /** Where the bytes go in the end; the stream itself for a nested object, and for subclasses such as RMI's stream. */
     private static Object sinkOf(ObjectOutputStream stream) {
         if (stream.getClass().getName().startsWith("sun.rmi.")
                 || PrivateField.OBJECT_DEPTH.getInt(stream) > 0

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The simulated object behind the number of a file descriptor. The numbers are beyond those of real files. */
+/** The simulated object behind the number of a file descriptor. The numbers are higher than the descriptors of real files. */
 abstract class Descriptor {
 
     /** The value that the JDK's system calls return for {@code EAGAIN}. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The state that Linux keeps for any socket: addresses and options. dsim's events change it. */
 public abstract class Endpoint extends Descriptor {
 
-    /** By the numbers under which dsim knows them. */
+    /** The bound endpoints, by the numbers under which dsim knows them. */
     private static final Map<Integer, Endpoint> BOUND = new TreeMap<>();
 
     private static int lastNumber;
@@ -38,7 +38,7 @@ public abstract class Endpoint extends Descriptor {
 
     Endpoint() {}
 
-    /** As {@code Transport.Kind}. */
+    /** The name of the endpoint's {@code Transport.Kind}. */
     abstract String kind();
 
     abstract int available();

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outbox {
 
-    /** With which a client begins a connection of RMI: "JRMI". */
+    /** The bytes with which a client begins a connection of RMI: "JRMI". */
     static final String RMI_MAGIC = "4a524d49";
 
-    /** With which an {@code ObjectOutputStream} begins. */
+    /** The bytes with which an {@code ObjectOutputStream} begins. */
     private static final String STREAM_MAGIC = "aced0005";
 
     private static final int HELD_MAX = 1 << 19;

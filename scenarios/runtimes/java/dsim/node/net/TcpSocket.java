@@ -30,7 +30,7 @@ final class TcpSocket extends Endpoint implements Waits.RemoteCall {
     /** A lower bound of the free bytes in the send buffer. */
     private long room = ROOM_MIN;
 
-    /** As {@code SocketEvent.Reason}; empty while the connection works. */
+    /** Why the connection failed, as the name of a {@code SocketEvent.Reason}; empty while the connection works. */
     private String failure = "";
 
     private boolean hasReportedFailure;

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The thread that calls {@code main}. It has a group of its own, so that the program counts only its threads. */
 final class MainThread extends Thread {
 
-    /** In the place of a class: the registry of RMI, with a port as its argument. */
+    /** The word that, in the place of a main class, starts the registry of RMI. Its argument is a port. */
     private static final String REGISTRY = "rmiregistry";
 
     private final String className;

@@ -107,7 +107,7 @@ final class SeedFailures {
                 : "mvn test '-Dtest=" + name("#") + "' -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed;
     }
 
-    /** Such as {@code Outer$Inner#method}. */
+    /** The name of the test, such as {@code Outer$Inner#method}. */
     private String name(String separator) {
         String type = context.getRequiredTestClass().getName();
         return type.substring(type.lastIndexOf('.') + 1)

@@ -46,8 +46,8 @@ public @interface SimTest {
     String scenario() default "";
 
     /**
-     * Whether the seeds vary the programs of the scenario as those of {@code hunt} do: thread switches, TCP writes, hashes, and random
-     * faults that aim at messages. A seed then gives the run that it gives in {@code hunt}.
+     * Whether the seeds vary the programs of the scenario as the seeds of {@code hunt} do: thread switches, TCP writes, hashes, and
+     * random faults that aim at messages. A seed then gives the run that it gives in {@code hunt}.
      */
     boolean vary() default false;
 }

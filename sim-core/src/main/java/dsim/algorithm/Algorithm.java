@@ -578,8 +578,8 @@ public final class Algorithm<C extends Record, M, T> {
         /**
          * Says how nodes look in the player and in animations. A node keeps its appearance until it gets another one, or crashes.
          *
-         * @param perRun makes a function that sees every event of the run, also those of other algorithms, and returns the new
-         *     appearances
+         * @param perRun makes a function that sees every event of the run, including the events of other algorithms, and returns
+         *     the new appearances
          */
         public Builder<C, M, T> appearances(
                 Function<Deployment<C>, Function<TraceEvent, Map<Address, Appearance>>> perRun) {

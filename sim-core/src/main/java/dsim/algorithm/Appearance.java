@@ -14,7 +14,7 @@ import java.util.OptionalDouble;
  * Appearance.of("follows p7").group("followers of p7").pointer(leader)
  * }</pre>
  *
- * <p>An address that is no node, such as that of a key, can have an appearance too. It is a mark on the ring if it has a
+ * <p>An address that is no node, such as the address of a key, can have an appearance too. It is a mark on the ring if it has a
  * {@link #turn}. If it has only a {@link #path}, its label stands in the middle of the picture.
  *
  * @see Algorithm.Builder#appearances

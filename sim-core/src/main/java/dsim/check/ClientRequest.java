@@ -11,7 +11,7 @@ public final class ClientRequest {
         DONE,
         /** The request was rejected, and has no effect. */
         REFUSED,
-        /** It may or may not have taken effect. */
+        /** The request got no answer, so it may or may not have taken effect. */
         UNANSWERED;
 
         @Override

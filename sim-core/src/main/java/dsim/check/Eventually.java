@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that a condition holds at some time after each trigger, before a deadline. The first missed deadline is the
  * result. Without a deadline, the condition must hold
- * before the run ends. What holds only between events of the same time, such as the crashes of one fault, does not count.
+ * before the run ends. A state that holds only between events of the same time, such as the crashes of one fault, does not count.
  *
  * <p>A {@linkplain Condition#isVacuous vacuous} condition neither meets a deadline nor misses it. The verdict is vacuous if no
  * deadline was met, if a node was left out at one, or if the run ends while one is still open.

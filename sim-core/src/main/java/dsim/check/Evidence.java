@@ -39,7 +39,7 @@ record Evidence(Party process, long atNanos, Property.Event event) {
         return process.node();
     }
 
-    /** Such as {@code decided x at 1.000 s ('the value is x')}. */
+    /** Describes what the node did, such as {@code decided x at 1.000 s ('the value is x')}. */
     String action() {
         return event + " at " + Numbers.fixed(atNanos / 1e9, 3) + " s"
                 + (event.line().isEmpty() ? "" : " ('" + event.line() + "')");

@@ -14,11 +14,10 @@ import java.util.stream.Collectors;
 
 /**
  * Checks that the {@linkplain Operation operations} of all clients are linearizable: each seems to take effect at one instant
- * between its begin and its end (M. Herlihy, J. Wing, ACM TOPLAS 12(3), 1990). The search is that of {@link HistorySearch}; the
- * keys of a map are searched one by one, since a history is linearizable if it is for each of them. A failure names a smallest
- * set of operations that contradict each other, and has the time of the last answer among them.
- * If there is none, but a search exceeds its limit, the verdict does not hold and
- * was {@linkplain Verdict#evaluated evaluated} 0 times.
+ * between its begin and its end (M. Herlihy, J. Wing, ACM TOPLAS 12(3), 1990). {@link HistorySearch} does the search; the keys of a
+ * map are searched one by one, since a history is linearizable if it is for each of them. A failure names a smallest set of
+ * operations that contradict each other, and has the time of the last answer among them. If there is none, but a search exceeds its
+ * limit, the verdict does not hold and was {@linkplain Verdict#evaluated evaluated} 0 times.
  */
 public final class Linearizable implements Expectation {
 

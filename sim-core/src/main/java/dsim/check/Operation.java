@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public sealed interface Operation extends Observation {
 
-    /** Identifies the operation among those of its node. */
+    /** Identifies the operation among the operations of its node. */
     long id();
 
     /** A read begins. */

@@ -158,7 +158,7 @@ public final class Property {
         }
     }
 
-    /** No two decisions for a key differ, not even those of one node before and after a restart. */
+    /** No two decisions for a key differ, not even the decisions of one node before and after a restart. */
     public static Condition agreement() {
         return new Agreement();
     }

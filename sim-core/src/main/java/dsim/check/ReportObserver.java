@@ -7,6 +7,6 @@ import dsim.trace.TraceSink;
 /** Observes one run and adds sections to its report, such as a table of elections. */
 public interface ReportObserver extends TraceSink {
 
-    /** The sections, at the end of the run. Keys have to differ from those of the other sections of a report. */
+    /** The sections, at the end of the run. Keys have to differ from the keys of the other sections of a report. */
     ImmutableList<Section> sections();
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** The client requests of a run: those of its workload, and those of nodes that are clients. */
+/** The client requests of a run, both from its workload and from nodes that are clients. */
 public final class Requests implements TraceSink {
 
     static final String NO_ANSWER = "no answer";

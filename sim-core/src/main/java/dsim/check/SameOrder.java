@@ -15,7 +15,7 @@ final class SameOrder extends SafetyCondition {
 
     private record Delivery(int position, Evidence evidence) {}
 
-    /** The first deliveries of one incarnation of a process, and the latest message that it shares with each other one. */
+    /** The first deliveries of one incarnation of a process, and the latest message that it shares with each other sequence. */
     private static final class Sequence {
         final Map<String, Delivery> deliveries = new HashMap<>();
         final Map<Integer, String> latestShared = new HashMap<>();

@@ -17,7 +17,7 @@ public record GraphDiagram(String title, List<Node> nodes) implements Section {
         ALIVE,
         /** The links of such a node are the last ones that it had. */
         DEAD,
-        /** It belongs to another process, so only some of its links are known. */
+        /** The node belongs to another process, so only some of its links are known. */
         REMOTE
     }
 

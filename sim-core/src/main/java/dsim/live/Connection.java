@@ -74,7 +74,7 @@ final class Connection {
         return state == State.OVER;
     }
 
-    /** Returns the unread bytes followed by the received ones. What remains after reading goes to {@link #keep}. */
+    /** Returns the unread bytes followed by the received ones. Pass the bytes that remain after reading to {@link #keep}. */
     ByteBuffer append(ByteBuffer received) {
         isReadingUnread = unreadFrom < unreadTo;
         if (!isReadingUnread) {

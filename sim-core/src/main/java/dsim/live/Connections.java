@@ -20,7 +20,7 @@ final class Connections {
     private final StepLog log;
     private final Framing framing;
 
-    /** By the address under which sends find them. */
+    /** The connections, by the address under which sends find them. */
     private final Map<Address, Connection> byPeer = new HashMap<>();
 
     private final Map<Integer, Connection> byNumber = new LinkedHashMap<>();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * their actors, which may need the addresses of all nodes, and {@link #run} starts them.
  *
  * <p>Malformed bytes are traced and dropped. A node whose actor throws an exception stops, and the others continue. The sinks
- * receive the same events as those of a simulation.
+ * receive the same events as in a simulation.
  *
  * <p>{@link #stop} may be called from any thread, all other methods from one.
  */

@@ -40,7 +40,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
      * A replay without nodes.
      *
      * @param seed the seed of the live run
-     * @param sinks receive the same events as those of the live run
+     * @param sinks receive the same events as in the live run
      */
     public LiveReplay(Seed seed, TraceSink... sinks) {
         this.seed = seed;

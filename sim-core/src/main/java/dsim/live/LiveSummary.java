@@ -17,7 +17,7 @@ public record LiveSummary(Reason reason, Duration duration, ImmutableList<NodeFa
     public enum Reason {
         /** The time limit of the run was reached. */
         TIME_OVER,
-        /** It was stopped. */
+        /** The run was stopped. */
         STOPPED,
         /** All actors have thrown exceptions. */
         NODES_DOWN

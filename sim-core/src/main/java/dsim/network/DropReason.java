@@ -11,7 +11,7 @@ public enum DropReason {
     /** A cut or partition has dropped it. */
     CUT,
 
-    /** It would have to wait too long for bandwidth, or the receive buffer of a program is full. */
+    /** The message would have to wait too long for bandwidth, or the receive buffer of a program is full. */
     QUEUE_FULL,
 
     /** The receiver is down. */
@@ -20,10 +20,10 @@ public enum DropReason {
     /** No node has that address. */
     NO_SUCH_NODE,
 
-    /** It exceeds the size limit. */
+    /** The message exceeds the size limit. */
     OVERSIZE,
 
-    /** Its bytes are not a message of the protocol. */
+    /** The bytes are not a message of the protocol. */
     MALFORMED,
 
     /** The receiver has closed the connection. */

@@ -17,7 +17,7 @@ final class Path {
     /** The limit of loss; with bursts, of the loss in a burst. */
     final long loss;
 
-    /** Null if losses are independent. */
+    /** The model of bursts of loss; null if losses are independent. */
     final @Nullable Bursts bursts;
 
     Path(Link link) {

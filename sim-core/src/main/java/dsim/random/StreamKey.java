@@ -65,7 +65,7 @@ public record StreamKey(long hi, long lo) implements Key {
         return Mix.finish(draw + lo);
     }
 
-    /** As {@link #at}, for a key in two variables. */
+    /** Draws a number as {@link #at} does, for a key in two variables. */
     static long draw(long hi, long lo, long index) {
         return Mix.finish(Mix.step(lo, index) ^ hi);
     }

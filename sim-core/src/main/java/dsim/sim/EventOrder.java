@@ -15,7 +15,7 @@ final class EventOrder implements EventQueue.Slots {
 
     private static final int TIMER_PHASE = 2;
 
-    /** Separates the random numbers of timers from those of other events. */
+    /** Separates the random numbers of timers from the random numbers of other events. */
     private static final int TIMER = 6;
 
     private final EventSlots events;

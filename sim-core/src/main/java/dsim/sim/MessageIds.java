@@ -30,7 +30,7 @@ final class MessageIds {
     /** A Bloom filter of {@link #recent}: the bit of each receiver's index modulo 64. */
     private long seen;
 
-    /** By receiver, for invocations with many sends: the invocation for which {@link #counts} is valid, and the count. */
+    /** For each receiver, in invocations with many sends: the invocation for which {@link #counts} is valid, and the count. */
     private int[] countedIn = new int[0];
 
     private int[] counts = new int[0];

@@ -29,7 +29,7 @@ final class StorageRouter {
     private final Scheduler scheduler;
     private final TraceDispatcher trace;
 
-    /** By the index of the node. Empty if no node has one. */
+    /** The storages, by the index of their node. Empty if no node has one. */
     private @Nullable NodeStorage[] storages = {};
 
     StorageRouter(Scheduler scheduler, TraceDispatcher trace) {

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers that have an event in the queue, by slot: 4 bytes an event, since the timer knows the rest. Their slots are
- * above those of {@link EventSlots}.
+ * The timers that have an event in the queue, by slot: 4 bytes an event, since the timer knows the rest. Their slots are above the
+ * slots of {@link EventSlots}.
  */
 final class TimerSlots {
 

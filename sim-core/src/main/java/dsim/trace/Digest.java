@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * except with probability 2<sup>-128</sup>. Their first difference is found by bisection of the checkpoints.
  *
  * <p>It covers kind, time, the keys of the nodes, and the subject: messages, observations, timers and states by the fingerprint
- * of their encoding. The content of a message is covered when it is sent, then its id. The mixing function is that of
- * MurmurHash3 x64 128 (A. Appleby, 2011), which is not secure against forgery.
+ * of their encoding. The content of a message is covered when it is sent, then its id. The mixing function comes from MurmurHash3
+ * x64 128 (A. Appleby, 2011), which is not secure against forgery.
  */
 public final class Digest implements TraceSink {
 

@@ -32,16 +32,16 @@ public record QuoteRules(
     public enum Inverse {
 
         /**
-         * It does, unless b/a is quoted itself: a quote of b/a is in force, or once had the same timestamp as one of a/b. Then
-         * each quote prices its own direction only. This reads feeds with one price for both directions and feeds with a
-         * price for each, also when one of the two quotes is lost.
+         * A quote of a/b implies its inverse, unless b/a is quoted itself: a quote of b/a is in force, or once had the same
+         * timestamp as one of a/b. Then each quote prices its own direction only. This reads feeds with one price for both
+         * directions and feeds with a price for each, also when one of the two quotes is lost.
          */
         UNLESS_QUOTED,
 
-        /** It does: two quotes of a pair give two prices for each direction, and the better one takes effect. */
+        /** Always. Two quotes of a pair give two prices for each direction, and the better one takes effect. */
         ALWAYS,
 
-        /** It does not. */
+        /** A quote never implies its inverse. */
         NEVER
     }
 

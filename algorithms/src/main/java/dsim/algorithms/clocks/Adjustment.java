@@ -5,8 +5,8 @@ public enum Adjustment {
 
     /** At once. The clock may jump backwards. */
     STEP,
-    /** By running up to 10 % fast or slow until the correction is complete. The clock never jumps. */
+    /** The clock runs up to 10 % fast or slow until the correction is complete. The clock never jumps. */
     SLEW,
-    /** Not at all: the correction is only reported. */
+    /** The clock stays as it is, and the correction is only reported. */
     NONE
 }

@@ -73,7 +73,7 @@ final class ClockDiscipline<T> {
     /**
      * Corrects the clock by an estimate of another one.
      *
-     * @param estimate how close the clock then is to the other one
+     * @param estimate how close the clock then is to the other clock
      * @param madeAt the node's uptime when the other clock was estimated
      * @param maxDriftPpm the largest drift of either clock
      */

@@ -54,7 +54,10 @@ public record ElectionCost(ImmutableMap<String, Count> kinds) {
         return parts.buildOrThrow();
     }
 
-    /** Such as {@code 34 (ELECTION 15, 5 of them to dead nodes; OK 10; COORDINATOR 9, 1 of them to dead nodes)}. */
+    /**
+     * The cost by kind of message, such as
+     * {@code 34 (ELECTION 15, 5 of them to dead nodes; OK 10; COORDINATOR 9, 1 of them to dead nodes)}.
+     */
     @Override
     public String toString() {
         return kinds.entrySet().stream()

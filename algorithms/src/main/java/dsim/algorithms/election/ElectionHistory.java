@@ -50,7 +50,7 @@ public final class ElectionHistory implements TraceSink {
     private final Set<Address> paused = new HashSet<>();
     private IdOrder order = IdOrder.LARGEST;
 
-    /** Whether the present handler is that of a counted message. */
+    /** Whether the running handler reacts to a counted message. */
     private boolean isReaction;
 
     /** Whether that message came from a member of another program. */

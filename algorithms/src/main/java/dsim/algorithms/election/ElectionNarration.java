@@ -80,7 +80,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         return Optional.ofNullable(words.get(message.getClass())).map(name -> name + content.apply(message));
     }
 
-    /** Notes where members listen, so that those of other programs have their ids as their only names. */
+    /** Notes where members listen, so that members of other programs are always named by their ids. */
     public void learn(Map<ProcessId, Address> members) {
         members.forEach((id, listener) -> {
             if (!listener.name().equals(listener.host()) && elsewhere.size() < ELSEWHERE_MAX) {

@@ -28,7 +28,7 @@ public record ProcessId(
         return new ProcessId(number, 0);
     }
 
-    /** By days, then by SU id. {@link IdOrder} defines which end wins. */
+    /** Compares by days, then by SU id. {@link IdOrder} defines which end wins. */
     @Override
     public int compareTo(ProcessId other) {
         int byDays = Long.compare(days, other.days);

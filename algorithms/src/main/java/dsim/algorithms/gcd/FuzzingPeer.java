@@ -115,7 +115,7 @@ public final class FuzzingPeer implements Actor<RawMessage, FuzzingPeer.Timer> {
         return new RawMessage(context.random("message").pick(INVALID));
     }
 
-    /** Without the GCD it sends to the known members. */
+    /** If the GCD cannot be reached, the peer sends to the members that it already knows. */
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
         if (peer.equals(gcd)) {

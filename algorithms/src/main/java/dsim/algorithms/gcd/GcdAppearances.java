@@ -17,7 +17,7 @@ final class GcdAppearances implements Function<TraceEvent, Map<Address, Appearan
 
     private final ElectionAppearances election = new ElectionAppearances();
 
-    /** The latest delivery, if it is that of an announcement. */
+    /** The latest delivery, if it delivered an announcement. */
     private Optional<TraceEvent> announcement = Optional.empty();
 
     @Override

@@ -70,7 +70,7 @@ public final class GcdServer implements Actor<GroupMessage, Void> {
         }
 
         public enum Hosts {
-            /** Only this one, as in the published daemons. */
+            /** Only the daemon's own host, as in the published daemons. */
             LOCAL,
             ANY
         }

@@ -23,7 +23,7 @@ public final class GcdTheory {
 
     private GcdTheory() {}
 
-    /** The cost of a run whose only elections are those of members that join one after the other. */
+    /** The cost of a run in which all elections are caused by members that join one after the other. */
     static Supplier<ImmutableList<String>> of(Deployment<GcdBullyConfig> run, SharedAggregates shared) {
         ElectionHistory history = ElectionHistory.of(shared, GroupMessage.COUNTED);
         int n = run.nodes().size();

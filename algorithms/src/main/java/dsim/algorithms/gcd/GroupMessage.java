@@ -79,7 +79,7 @@ public sealed interface GroupMessage {
      * @param from the sender, if the message names it
      * @param to the receiver, if the message names it
      * @param members known to the sender, live or dead
-     * @param shape of the message; empty: that of the sender's format
+     * @param shape the shape of the message; if empty, the sender's format decides
      */
     record Election(
             Optional<ProcessId> from,
@@ -102,7 +102,7 @@ public sealed interface GroupMessage {
     /**
      * Answers an election from below: the sender takes over.
      *
-     * @param shape of the message; empty: that of the sender's format
+     * @param shape the shape of the message; if empty, the sender's format decides
      */
     record Ok(Optional<ProcessId> from, ImmutableMap<ProcessId, Address> members, Optional<Answering> shape)
             implements GroupMessage, Addressed<GroupMessage> {
@@ -118,7 +118,7 @@ public sealed interface GroupMessage {
      * @param leader the sender, if the message names it
      * @param to the receiver, if the message names it
      * @param members known to the sender
-     * @param shape of the message; empty: that of the sender's format
+     * @param shape the shape of the message; if empty, the sender's format decides
      */
     record Coordinator(
             Optional<ProcessId> leader,

@@ -26,12 +26,12 @@ public record GroupTransport(MessageFormat format, Listener listener, Optional<G
 
     private static final int LIMIT = 1 << 16;
 
-    /** For members of lab 2, and for clients. */
+    /** The transport for members of lab 2, and for clients. */
     public static GroupTransport peer(MessageFormat format) {
         return new GroupTransport(format, Listener.PEER, Optional.empty());
     }
 
-    /** For members of lab 1. */
+    /** The transport for members of lab 1. */
     public static GroupTransport member(MessageFormat format) {
         return new GroupTransport(format, Listener.MEMBER, Optional.empty());
     }

@@ -6,7 +6,7 @@ import dsim.algorithms.pickle.Pickled;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Verbs and shapes of the messages that a node sends. It understands those of all dialects. */
+/** Verbs and shapes of the messages that a node sends. It understands the messages of all dialects. */
 public record MessageFormat(
         @Param(value = "fall quarter whose verbs and message shapes are used", byDefault = "f22")
         Dialect dialect,

@@ -42,7 +42,7 @@ final class PeerShapes {
         }
     }
 
-    /** The shape of the first election message to a peer; empty: that of the own format. */
+    /** The shape of the first election message to a peer; if empty, this node's format decides. */
     Optional<Asking> asking(ProcessId peer) {
         retried.remove(peer);
         return Optional.ofNullable(asking.get(peer));
@@ -53,7 +53,7 @@ final class PeerShapes {
         return format.otherAsking().filter(shape -> !asking.containsKey(peer) && retried.add(peer));
     }
 
-    /** The shapes in which a leader is announced to a peer; empty: that of the own format. */
+    /** The shapes in which a leader is announced to a peer; for an empty entry, this node's format decides. */
     ImmutableList<Optional<Announcing>> announcing(ProcessId peer) {
         Optional<Announcing> known = Optional.ofNullable(announcing.get(peer))
                 .or(() -> Optional.ofNullable(asking.get(peer)).flatMap(shape -> shape.announcing));

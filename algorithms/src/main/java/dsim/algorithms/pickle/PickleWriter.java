@@ -213,7 +213,7 @@ public final class PickleWriter {
         }
     }
 
-    /** As in CPython, an empty batch follows if the last one is full. */
+    /** Writes a dictionary in batches. As in CPython, an empty batch follows if the last one is full. */
     private void dict(Dict dict) {
         List<Map.Entry<Pickled, Pickled>> entries =
                 new ArrayList<>(dict.entries().entrySet());

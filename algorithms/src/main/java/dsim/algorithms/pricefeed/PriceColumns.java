@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /**
  * The columns that together give the price of a row.
  *
- * @param prices one column, or those of bid and ask
+ * @param prices the column of the price, or the two columns of bid and ask
  * @param units the column that says how many units of the base have that price
  */
 record PriceColumns(List<Integer> prices, Optional<Integer> units) {

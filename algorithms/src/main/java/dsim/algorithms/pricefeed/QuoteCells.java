@@ -164,7 +164,7 @@ final class QuoteCells {
         }
     }
 
-    /** The price of one unit, if the cell has that of several. */
+    /** The price of one unit, where the cell may give the price of several units. */
     double price(TableRow row, int column, long units) {
         return mark.plain(row.cell(column))
                 .map(price -> units == 1
@@ -252,7 +252,7 @@ final class QuoteCells {
         quotes.add(new Quote(micros, base, in, price));
     }
 
-    /** The quotes in the order of the file. Those with dates are sorted, since banks list the newest first or one market after another. */
+    /** The quotes in the order of the file. Quotes with dates are sorted, since banks list the newest first or one market after another. */
     QuoteTable table(String summary) {
         if (hasDates) {
             quotes.sort(Comparator.comparingLong(Quote::micros));

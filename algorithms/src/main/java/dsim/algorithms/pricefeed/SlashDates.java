@@ -16,7 +16,7 @@ final class SlashDates {
     private final DelimitedTable table;
     private final int column;
 
-    /** Empty if no date of the column shows it. */
+    /** Whether the day comes before the month; empty if no date of the column shows the order. */
     private final Optional<Boolean> isDayFirst;
 
     SlashDates(DelimitedTable table, int column) {

@@ -58,7 +58,7 @@ final class KeyValueStore {
         return key.replace("%", "%25").replace("=", "%3D");
     }
 
-    /** Applies a command. Those of other forms leave the map as it is. */
+    /** Applies a command. Commands of other forms leave the map as it is. */
     void apply(String command) {
         List<String> words = Splitter.on(' ').limit(3).splitToList(command);
         if (words.size() < 3 || !applied.add(command)) {

@@ -62,7 +62,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
     private int committed;
     private final Set<Address> votes = new LinkedHashSet<>();
 
-    /** Of a leader: how many entries of its log each other node is known to have, and where to try next. */
+    /** A leader's record of how many entries of its log each other node is known to have, and where to try next. */
     private final Map<Address, Integer> matching = new HashMap<>();
 
     private final Map<Address, Integer> next = new HashMap<>();

@@ -94,7 +94,9 @@ public final class RingTheory {
         };
     }
 
-    /** Of several laps, one may still wait for a dead node when all nodes agree. */
+    /**
+     * The elections to which the formulas apply. If there are several laps, one lap may still wait for a dead node when all nodes agree.
+     */
     private static Set<ObservedElection> regular(
             ElectionHistory history, Duration shortestTimeout, Duration longestTimeout) {
         Set<ObservedElection> regular = new HashSet<>();

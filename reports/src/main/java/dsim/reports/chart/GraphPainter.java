@@ -23,7 +23,7 @@ final class GraphPainter {
     private static final double HEIGHT = 560;
     private static final Box2D AREA = Box2D.of(60, 110, WIDTH - 120, HEIGHT - 135);
 
-    /** In larger graphs, only the node of the highest degree has a label. */
+    /** The most nodes that all get a label. In larger graphs, only the node of the highest degree has a label. */
     private static final int LABELS_MAX = 30;
 
     private final GraphDiagram diagram;

@@ -85,7 +85,7 @@ final class RingPainter {
         return svg.finished();
     }
 
-    /** Draws the marks of nodes, those of the same look in one path. */
+    /** Draws the marks of nodes. Marks that look the same share one path. */
     private void marks(Svg svg, IntStream nodes) {
         nodes.boxed()
                 .collect(Collectors.groupingBy(

@@ -24,7 +24,7 @@ public final class TailCharts {
     private TailCharts() {}
 
     /**
-     * The complementary cumulative distribution function (CCDF) of the values, with those of the fitted power law and its
+     * The complementary cumulative distribution function (CCDF) of the values, with the CCDFs of the fitted power law and its
      * alternatives from x<sub>min</sub> up, scaled to the share of values in the tail.
      *
      * @param key see {@link dsim.document.Section#key}

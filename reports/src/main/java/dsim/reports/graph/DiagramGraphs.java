@@ -18,7 +18,7 @@ public final class DiagramGraphs {
         return of(diagram, node -> true);
     }
 
-    /** Without dead nodes and their links. */
+    /** The graph without dead nodes and their links. */
     public static Graph<String, DefaultEdge> alive(GraphDiagram diagram) {
         return of(diagram, node -> node.state() != GraphDiagram.State.DEAD);
     }

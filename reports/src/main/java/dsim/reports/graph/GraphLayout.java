@@ -17,7 +17,9 @@ public final class GraphLayout {
     private static final int ITERATIONS = 150;
     private static final double SIDE = 1000;
 
-    /** The ideal length of a link, relative to that of an even spread: short enough to keep the graph off the border. */
+    /**
+     * The ideal length of a link, relative to its length if the nodes were spread evenly: short enough to keep the graph off the border.
+     */
     private static final double LINK_LENGTH = 0.3;
 
     private GraphLayout() {}

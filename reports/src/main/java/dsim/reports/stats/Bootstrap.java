@@ -24,8 +24,8 @@ import java.util.concurrent.Future;
  * data. With probability tail/n, a value is a random number of the fitted power law, otherwise a random observed value below
  * x<sub>min</sub>. Each sample is fitted like the data, including x<sub>min</sub> unless it was given.
  *
- * @param p the p-value: the share of samples whose distance to their own fit is at least that of the data. Below 0.1 the fit is
- *     rejected. The standard error is at most 1/(2&radic;samples)
+ * @param p the p-value: the share of samples whose distance to their own fit is at least the distance of the data to its fit. Below
+ *     0.1 the fit is rejected. The standard error is at most 1/(2&radic;samples)
  * @param samples the number of samples
  * @param alpha the 95 % interval of the exponent: percentiles of the exponents of the samples; empty with fewer than {@value
  *     #INTERVAL_MIN} samples

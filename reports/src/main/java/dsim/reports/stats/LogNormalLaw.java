@@ -90,7 +90,7 @@ public final class LogNormalLaw implements TailLaw {
     }
 
     /**
-     * The log-likelihood of a tail. Coordinates: the slope at the mean logarithm of the tail, relative to that of a power law;
+     * The log-likelihood of a tail. Coordinates: the slope at the mean logarithm of the tail, relative to the slope of a power law;
      * and the logarithm of the curvature, which is 0 without truncation.
      */
     private static final class Likelihood implements MultivariateFunction {

@@ -31,7 +31,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         SHARE,
         /** Taken not to be negative if no value is. */
         AMOUNT,
-        /** Of any sign. */
+        /** A quantity that may have either sign. */
         DIFFERENCE
     }
 

@@ -91,7 +91,7 @@ public final class Summary {
 
     /**
      * The quantile of type 7 (R. J. Hyndman, Y. Fan, <i>Sample Quantiles in Statistical Packages</i>, The American
-     * Statistician 50(4), 1996): between the values of rank 1 + (n - 1)p, interpolated. What R and NumPy give.
+     * Statistician 50(4), 1996): between the values of rank 1 + (n - 1)p, interpolated. The quantile as R and NumPy compute it by default.
      *
      * @param p the probability, 0 (smallest value) to 1 (largest value)
      * @throws IllegalArgumentException if p is out of range

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 
 /** How numbers are written. The other mark, a blank or an apostrophe may separate thousands. */
 public enum DecimalMark {
-    /** As in 1,234.5. */
+    /** A decimal point, as in 1,234.5. */
     POINT('.', ','),
-    /** As in 1.234,5. */
+    /** A decimal comma, as in 1.234,5. */
     COMMA(',', '.');
 
     private static final int LENGTH_MAX = 400;
@@ -40,7 +40,7 @@ public enum DecimalMark {
     }
 
     /**
-     * The mark of some columns: that of the first number which has only one reading.
+     * Finds the decimal mark of some columns from their first number that can be read in only one way.
      *
      * @throws TableException if all marks may as well separate thousands
      */

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Finds the separator of a table: the one that gives the most rows of data. */
 final class Layouts {
 
-    /** Of equally good separators the first counts: commas and blanks also occur within cells. */
+    /** The order of preference among separators that fit equally well, because commas and blanks also occur within cells. */
     private static final ImmutableList<Separator> PREFERRED = ImmutableList.of(
             Separator.TAB,
             Separator.SEMICOLON,

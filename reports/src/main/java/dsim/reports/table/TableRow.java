@@ -57,7 +57,7 @@ public record TableRow(int line, ImmutableList<String> cells) {
                 == rows.size();
     }
 
-    /** The most frequent number of cells; of equally frequent ones, that of the later row. */
+    /** The most frequent number of cells in a row. In a tie, the later row decides. */
     public static int usualSize(List<TableRow> rows) {
         Map<Integer, Integer> counts = new TreeMap<>();
         int usual = 0;

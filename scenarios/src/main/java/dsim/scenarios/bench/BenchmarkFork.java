@@ -12,7 +12,7 @@ public final class BenchmarkFork {
     private static final int ROUNDS_MIN = 4;
     private static final int ROUNDS_MAX = 10;
 
-    /** The minimum duration of the warm-up, relative to that of a round. */
+    /** The minimum duration of the warm-up, relative to the duration of a round. */
     private static final int WARM_UP = 3;
 
     private BenchmarkFork() {}

@@ -123,7 +123,7 @@ public enum Workload {
         return this == RUN || this == SWEEP || runsPrograms();
     }
 
-    /** Such a workload is measured only if it is named. */
+    /** Whether the workload starts Python or Java programs. If so, it is measured only if the user names it. */
     public boolean runsPrograms() {
         return name().startsWith("PYTHON") || this == JAVA_HUNT;
     }

@@ -20,7 +20,7 @@ enum Assignment {
     FOREX("lab3.py"),
     BITCOIN("lab5.py");
 
-    /** By the value of {@code --example}. */
+    /** The assignments, by the value of {@code --example}. */
     static final ImmutableMap<String, Assignment> NAMED = ImmutableMap.of(
             "assignment-bully", BULLY,
             "assignment-gcd", GCD,

@@ -124,7 +124,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints a report and returns the exit code. What could not be verified is no success. */
+    /** Prints a report and returns the exit code. A record that could not be verified does not count as a success. */
     private int print(Document report) {
         files.print(console, report);
         files.write(report);

@@ -46,7 +46,7 @@ final class DeprecatedWords {
         return mapping.text(key).equals(Optional.of(text));
     }
 
-    /** Of both spellings the later one counts: overrides stand behind the values of the file. */
+    /** Renames a deprecated key. If both spellings occur, the later one counts, because overrides come after the values of the file. */
     private static void rename(Tree.Mapping mapping, String deprecated, String current) {
         ImmutableList<String> keys = ImmutableList.copyOf(mapping.entries().keySet());
         if (keys.indexOf(deprecated) > keys.indexOf(current)) {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Values that override those of a scenario file. The command line takes precedence over the environment.
+ * Values that override the values in a scenario file. The command line takes precedence over the environment.
  *
- * @param set the overrides {@code path=value}, such as {@code nodes.p.count=9}; later ones take precedence. An empty value
- *     removes that of the file. Begins with the option that gave it, unless that is {@code --set}
+ * @param set the overrides {@code path=value}, such as {@code nodes.p.count=9}; later ones take precedence. An empty value removes
+ *     the file's value. Begins with the option that gave it, unless that is {@code --set}
  * @param seed the seed; takes precedence over all others
  * @param environment the environment variables; only {@value #SEED_VARIABLE} is used
  */

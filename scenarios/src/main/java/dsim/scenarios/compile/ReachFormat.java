@@ -60,7 +60,7 @@ final class ReachFormat {
 
     private ReachFormat() {}
 
-    /** Reads the keys. What is invalid is reported and left out. */
+    /** Reads the keys. Invalid entries are reported and left out. */
     static Reach read(Tree.Mapping mapping, ImmutableMap<Address, Integer> nodes, Scope scope) {
         ImmutableListMultimap.Builder<Address, String> hosts = ImmutableListMultimap.builder();
         Map<Address, Integer> ports = new LinkedHashMap<>();

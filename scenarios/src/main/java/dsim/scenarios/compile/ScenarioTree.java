@@ -78,7 +78,7 @@ final class ScenarioTree {
         return whole;
     }
 
-    /** The content of a file, merged over that of the included file. */
+    /** The content of a file, merged over the content of the included file. */
     private Optional<Tree.Mapping> united(Tree.Mapping mapping, Tree use, String file, ImmutableList<String> users) {
         if (!(use instanceof Tree.Leaf base) || base.isNothing()) {
             diagnostics.problem(use.place(), "expected a file name such as base.yaml");

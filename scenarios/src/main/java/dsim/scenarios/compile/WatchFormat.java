@@ -62,7 +62,7 @@ final class WatchFormat {
         return Optional.of(rule);
     }
 
-    /** Such a pattern may be a copied line, or a mistake. */
+    /** Warns of a pattern that is read as plain text. It may be a copied line, or a mistake. */
     static void warnIfLiteral(LinePattern pattern, SourceRange place, Scope scope) {
         pattern.problem()
                 .ifPresent(problem ->

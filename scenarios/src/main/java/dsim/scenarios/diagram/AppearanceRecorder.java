@@ -27,7 +27,7 @@ final class AppearanceRecorder {
 
     static final int CHANGES_MAX = 100_000;
 
-    /** Of a longer row, the last cells are kept. */
+    /** The most cells in a row. A longer row keeps its last cells. */
     static final int CELLS_MAX = 40;
 
     private static final int LABEL_MAX = 40;
@@ -63,7 +63,7 @@ final class AppearanceRecorder {
 
     record Change(long atNanos, String node, State state) {}
 
-    /** In the order of time. */
+    /** The changes of appearance, oldest first. */
     final List<Change> changes = new ArrayList<>();
 
     /** The sentences of each instant. */
@@ -157,7 +157,10 @@ final class AppearanceRecorder {
                         appearance.marked()));
     }
 
-    /** As in the diagram. In events, another program has its whole address as its host; inside of messages it has not. */
+    /**
+     * The name of a node, as the diagram shows it. In events, another program has its whole address as its host; inside of messages
+     * it has not.
+     */
     private String nameOf(Address node) {
         String host = node.host();
         return ownNodes.contains(host) || node.port() == 0 || host.endsWith(":" + node.port()) ? host : node.name();

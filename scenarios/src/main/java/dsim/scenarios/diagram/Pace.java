@@ -46,7 +46,7 @@ final class Pace {
             this.fromNanos = fromNanos;
         }
 
-        /** By the geometric mean of the latencies, which single slow messages change little. */
+        /** The speed of the animation. It follows from the geometric mean of the latencies, which single slow messages change little. */
         double millisPerNano() {
             return FLIGHT_MILLIS / StrictMath.exp(logLatencies / messages);
         }

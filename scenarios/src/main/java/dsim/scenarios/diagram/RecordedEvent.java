@@ -17,7 +17,7 @@ final class RecordedEvent {
 
     final int text;
 
-    /** The number of a message among those of its type between the same nodes; 0 if unknown. */
+    /** The number of a message among the messages of its type between the same nodes; 0 if unknown. */
     final int number;
 
     /** Decides whether the event is in a sample. */

@@ -131,7 +131,7 @@ final class Scene {
         return position < nodes.size() ? position : -1;
     }
 
-    /** The positions of those of some nodes that are shown. */
+    /** The positions of the given nodes, as far as they are shown. */
     List<Integer> positions(List<Address> addresses) {
         return addresses.stream()
                 .limit(NODES_MAX)
@@ -164,7 +164,7 @@ final class Scene {
                 .buildOrThrow();
     }
 
-    /** In thousandths of the height. */
+    /** The coordinates of a place, in thousandths of the height. */
     static List<Long> json(Point2D place) {
         return List.of(Math.round(1000 * place.getX()), Math.round(1000 * place.getY()));
     }

@@ -353,7 +353,7 @@ public final class SpaceTimeRecorder implements TraceSink {
                         found.cause.number));
     }
 
-    /** Such as {@code p1->p3 Election#2}. */
+    /** The identity of a message, such as {@code p1->p3 Election#2}. */
     String identity(RecordedEvent message) {
         return places.get(message.cause.node) + "->" + places.get(message.cause.peer) + " " + numbered(message);
     }

@@ -188,7 +188,7 @@ final class StageLayout {
         return ringArea.isPresent();
     }
 
-    /** The centre of the ring, whose diameter is 1; without a ring, that of the whole area. */
+    /** The centre of the ring, whose diameter is 1; without a ring, the centre of the whole area. */
     Point2D middle() {
         return Point2D.of(ringArea.map(area -> area.getMinX() + 0.5).orElse(width / 2), 0.5);
     }

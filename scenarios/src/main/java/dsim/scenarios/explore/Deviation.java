@@ -38,7 +38,7 @@ public sealed interface Deviation {
     /** When the message is sent or the node is affected. */
     long atNanos();
 
-    /** The fault. Its text is part of the digest, and so has to be that of the same fault in a file. */
+    /** The fault. Its text is part of the digest, and so has to equal the text of the same fault in a file. */
     FaultSchedule.Entry entry();
 
     /** A lost message. */

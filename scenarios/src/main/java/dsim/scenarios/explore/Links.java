@@ -21,7 +21,7 @@ record Links(NetworkPlan network) {
     /** The range for the default network, whose latency has no bound: from its median to its 99th percentile. */
     private static final Range<Long> LAN_NANOS = new Range<>(250_000L, 1_000_000L);
 
-    /** The default link, and that of each rule. */
+    /** The default link, and the link of each rule. */
     Stream<Link> all() {
         return Stream.concat(
                 Stream.of(network.base()),

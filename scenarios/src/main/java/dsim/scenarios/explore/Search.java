@@ -57,7 +57,7 @@ public final class Search {
      * The result of a search.
      *
      * @param levels by their number of deviations; the last has no runs if the tree ends above it
-     * @param isComplete whether all runs of the last level have passed; those of the others have
+     * @param isComplete whether all runs of the last level have passed; the runs of earlier levels always have
      */
     public record Result(
             ImmutableList<Seed> seeds, ImmutableList<Level> levels, boolean isComplete, Optional<Found> found) {}

@@ -34,9 +34,9 @@ public record GradedRun(
     enum Note {
         /** A program of the student ended at once by a defect of its source. */
         BROKEN,
-        /** It ended at once with another error, which its command line or the machine may have caused. */
+        /** A program ended at once with another error, which its command line or the machine may have caused. */
         NOT_STARTED,
-        /** It ended later with a status other than 0. */
+        /** A program ended later with a status other than 0. */
         GAVE_UP,
         /** A program of the teacher raised an exception or ended with an error. */
         TEACHER,

@@ -120,7 +120,7 @@ record Score(ImmutableList<Duty> duties) {
         return duties.map(Duty::points).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** Such as {@code 7 of 10 points, 2 open}. */
+    /** The score in words, such as {@code 7 of 10 points, 2 open}. */
     @Override
     public String toString() {
         BigDecimal open = points(Status.VACUOUS);

@@ -109,7 +109,7 @@ final class Cause {
                         .isPresent();
     }
 
-    /** Empty if the calm scenario cannot be run. */
+    /** The checks that fail in the calm scenario; empty if the calm scenario cannot be run. */
     private Optional<ImmutableSet<String>> failedWhenCalm(ScenarioDraft draft, int faults) {
         ScenarioDraft calm = calm(draft, faults);
         return failed.computeIfAbsent(

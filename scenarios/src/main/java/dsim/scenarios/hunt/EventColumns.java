@@ -75,7 +75,7 @@ public final class EventColumns implements TraceSink {
             return event.timeNanos();
         }
 
-        /** Such as {@code >p3 Election#2}, {@code timer next-probe} or {@code BecameLeader[self=2]}. */
+        /** The text of the cell, such as {@code >p3 Election#2}, {@code timer next-probe} or {@code BecameLeader[self=2]}. */
         String text() {
             return switch (event.kind()) {
                 case SEND, DELIVER, DROP ->
@@ -110,7 +110,7 @@ public final class EventColumns implements TraceSink {
     /** The event to which each node is reacting. */
     private final Map<Address, Line> inputs = new HashMap<>();
 
-    /** The messages that the network has duplicated, and those of them that have arrived. */
+    /** The messages that the network has duplicated, and which of them have arrived. */
     private final Set<Long> duplicated = new HashSet<>();
 
     private final Set<Long> arrived = new HashSet<>();

@@ -33,9 +33,12 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
 
     /** The state of a program at the end of a run. */
     public enum Ending {
-        /** It has exited with status 0 in the first half of the run, before any node crashed. So it is meant to end, and has time to. */
+        /**
+         * The program has exited with status 0 in the first half of the run, before any node crashed. So it is meant to end, and
+         * has time to.
+         */
         FINISHED,
-        /** It has exited with status 0 otherwise. */
+        /** The program has exited with status 0 otherwise. */
         EXITED,
         /** All its threads wait without a timeout. */
         BLOCKED,

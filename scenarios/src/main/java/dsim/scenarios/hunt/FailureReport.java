@@ -61,7 +61,7 @@ public final class FailureReport {
         return sections(smallest, file, neighbour, EventColumns.of(smallest.result(), smallest.failure()));
     }
 
-    /** The same sections without another run, for a caller that has the {@linkplain EventColumns#lines events} already. */
+    /** Builds the sections without another run, for a caller that has the {@linkplain EventColumns#lines events} already. */
     public static ImmutableList<Section> sections(
             Shrinker.Failing smallest, String file, Optional<String> neighbour, ImmutableList<String> events) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();

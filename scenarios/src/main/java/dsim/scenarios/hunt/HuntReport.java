@@ -102,7 +102,8 @@ public final class HuntReport {
     }
 
     /**
-     * Such as {@code 10,000 seeds (1..10000): 9,996 passed, 4 failed (0.04 %, 95 % CI 0.01 to 0.10 %), first: seed 1873}. After an
+     * The summary line, such as
+     * {@code 10,000 seeds (1..10000): 9,996 passed, 4 failed (0.04 %, 95 % CI 0.01 to 0.10 %), first: seed 1873}. After an
      * interruption, the seeds that were run may have gaps.
      */
     private String summary(boolean isInterrupted) {

@@ -74,7 +74,7 @@ public final class SeedSearch {
 
     private final Hunt hunt;
 
-    /** By the index of the seed, from 0. */
+    /** The runs, by the index of the seed, from 0. */
     private final SortedMap<Long, Run> runs = new TreeMap<>();
 
     private final SortedMap<Long, Failure> failures = new TreeMap<>();
@@ -126,7 +126,7 @@ public final class SeedSearch {
         return hunt.isSearch() && !failures.isEmpty();
     }
 
-    /** Such as {@code 12 of 300 seeds, 1 failed}. */
+    /** The progress of the search, such as {@code 12 of 300 seeds, 1 failed}. */
     public synchronized String status() {
         return runs.size() + " of " + hunt.seeds() + " seeds, " + failures.size() + " failed";
     }

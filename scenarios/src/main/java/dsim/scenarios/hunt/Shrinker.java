@@ -67,7 +67,7 @@ public final class Shrinker {
      * @param draft as it is written
      * @param result of its run
      * @param failure that it was shrunk for
-     * @param plannedFaults how many faults, at the start of the list, the original had without those of its seed
+     * @param plannedFaults how many faults, at the start of the list, the original had without the faults that its seed drew
      */
     public record Failing(ScenarioDraft draft, RunResult result, Failure failure, int plannedFaults) {
 

@@ -19,7 +19,7 @@ final class RecordLines {
     private final char[] buffer = new char[1 << 16];
     private final LineHash hash = new LineHash();
 
-    /** Of the lines printed again, so that other spacing within them does not count. */
+    /** The hash of the lines after they have been printed again, so that other spacing within them does not count. */
     private final LineHash hashOfValues = new LineHash();
 
     private int from;

@@ -26,7 +26,7 @@ public record NetworkPlan(
         boolean isLatencyPerPair,
         Optional<Duration> tcpTimeout) {
 
-    /** A network whose connections give up as those of Linux do. */
+    /** A network whose connections give up as they do on Linux. */
     public NetworkPlan(
             Link base, ImmutableList<LinkRule> rules, Encoding bytes, TcpModel tcp, boolean isLatencyPerPair) {
         this(base, rules, bytes, tcp, isLatencyPerPair, Optional.empty());

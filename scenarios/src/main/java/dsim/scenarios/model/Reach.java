@@ -14,10 +14,10 @@ import dsim.actor.Address;
 public record Reach(
         ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports, boolean hasPartners) {
 
-    /** By their names, and on the default port of their algorithm. */
+    /** Nodes are reached by their names, and on the default port of their algorithm. */
     public static final Reach DEFAULT = new Reach(ImmutableListMultimap.of(), ImmutableMap.of());
 
-    /** With only these hosts and ports. */
+    /** Creates a reach with only these hosts and ports. */
     public Reach(ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports) {
         this(hosts, ports, false);
     }

@@ -65,7 +65,7 @@ public record Scenario(
     /** Compiles the text of a scenario. */
     public interface Compiler {
 
-        /** As {@link Scenario#parse}. */
+        /** Implements {@link Scenario#parse}. */
         Scenario parse(String yaml);
     }
 

@@ -131,7 +131,7 @@ public final class LivePage {
     /**
      * The program.
      *
-     * @param scenarios the texts of the scenarios by name; the report is that of the first one
+     * @param scenarios the texts of the scenarios by name; the report belongs to the first scenario
      */
     public PageProgram program(ImmutableMap<String, String> scenarios) {
         StringBuilder element = new StringBuilder("<div class=\"live\" data-first=\"")

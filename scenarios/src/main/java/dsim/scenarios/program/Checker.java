@@ -63,7 +63,7 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
         return new CheckDefinition<>("checker " + file, DOC, this);
     }
 
-    /** Whether the name of a check in a result is that of a checker. */
+    /** Whether the name of a check in a result belongs to a checker. */
     public static boolean isNamed(String check) {
         return check.startsWith("finally checker ");
     }

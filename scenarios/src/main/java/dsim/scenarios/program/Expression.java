@@ -84,7 +84,10 @@ final class Expression {
                 : Optional.empty();
     }
 
-    /** Empty also for what RE2/J would read otherwise: nested classes, their intersection, and {@code \v}. */
+    /**
+     * Compiles the expression with RE2/J. The result is also empty for syntax that RE2/J reads differently: nested classes, their
+     * intersection, and {@code \v}.
+     */
     private Optional<com.google.re2j.Pattern> compileLinear() {
         if (Pattern.compile("&&|\\\\v|(?<!\\\\)\\[(?:\\\\.|[^\\\\\\]])*?\\[")
                 .matcher(pattern.pattern())

@@ -15,7 +15,7 @@ public final class HostClassPath {
 
     private HostClassPath() {}
 
-    /** As the option {@code -cp} takes it. Surefire may hide it behind a jar of its own. */
+    /** The class path, as the option {@code -cp} takes it. Surefire may hide it behind a jar of its own. */
     public static String text() {
         return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", ""));
     }

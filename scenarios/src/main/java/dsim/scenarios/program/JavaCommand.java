@@ -31,7 +31,7 @@ public record JavaCommand(
                     + "-XX:ActiveProcessorCount=[1-9][0-9]{0,3}|"
                     + PREVIEW);
 
-    /** They change only the speed. */
+    /** Options that are ignored, because they change only the speed. */
     private static final Pattern IGNORED = Pattern.compile("-server|-client|-Xm[sn][0-9]+[kKmMgG]?|-XX:\\+Use\\w+GC");
 
     /** The kind of file or class that the command starts. */
@@ -106,7 +106,7 @@ public record JavaCommand(
         return word.endsWith(".java") ? Kind.SOURCE : Kind.CLASS;
     }
 
-    /** Only what decides which code runs. Its options are those that the compiler needs too. */
+    /** This command with only the parts that decide which code runs. Its options are those that the compiler needs too. */
     public JavaCommand program() {
         return new JavaCommand(
                 ImmutableMap.of(),

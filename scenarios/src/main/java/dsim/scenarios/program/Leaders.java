@@ -186,7 +186,7 @@ final class Leaders implements RoleTracker {
         };
     }
 
-    /** Empty if one node leads and all live nodes know it. */
+    /** Why the nodes do not agree on a leader; empty if one node leads and all live nodes know it. */
     Optional<Objection> objection() {
         return objection(holders(), accepted);
     }
@@ -229,7 +229,7 @@ final class Leaders implements RoleTracker {
         return accepted.isEmpty() && !exited.isEmpty();
     }
 
-    /** Empty if the programs knew the same leader, one of them, when they exited. */
+    /** Why the programs did not agree at their end; empty if the programs knew the same leader, one of them, when they exited. */
     Optional<Objection> objectionAtExit() {
         return objection(
                 exited.entrySet().stream()

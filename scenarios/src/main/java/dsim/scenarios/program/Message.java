@@ -5,7 +5,7 @@ import dsim.actor.ByteString;
 /**
  * A message between two nodes, as rules and checkers see it.
  *
- * @param content the text of a program's message; for that of an actor, the actor's description of it
+ * @param content the text of a program's message; for an actor's message, the actor's description of it
  * @param data its bytes; of an actor's message, only checkers get them
  */
 public record Message(String sender, String receiver, String type, String content, ByteString data) {

@@ -39,7 +39,7 @@ final class NearestLines {
         return pairs;
     }
 
-    /** Of lines that differ only in their numbers, the nearest is kept. */
+    /** Considers a line. Among lines that differ only in their numbers, the nearest is kept. */
     void offer(String whole) {
         if (whole.isBlank()) {
             return;

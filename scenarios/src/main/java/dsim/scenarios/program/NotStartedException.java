@@ -10,7 +10,7 @@ public final class NotStartedException extends ProgramException {
     private final String group;
     private final boolean isDefect;
 
-    /** For a cause that may be in the command line. */
+    /** Creates the exception for a cause that may be in the command line. */
     public NotStartedException(String message) {
         this(message, false, "");
     }
@@ -21,7 +21,7 @@ public final class NotStartedException extends ProgramException {
         this.group = group;
     }
 
-    /** For a cause that is in the program. */
+    /** Creates the exception for a cause that is in the program. */
     public static NotStartedException ofDefect(String message) {
         return new NotStartedException(message, true, "");
     }

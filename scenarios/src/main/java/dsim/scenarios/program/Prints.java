@@ -125,7 +125,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             return nearest.computeIfAbsent(counted, any -> new NearestLines(sought, NEAREST));
         }
 
-        /** A node that has too few lines. Where the lines of all count together, they are those of no node. */
+        /** A node that has too few lines. Where the lines of all count together, they belong to no node. */
         private Optional<Address> lacking() {
             return (who == Who.EACH ? nodes.stream() : Stream.of(TraceEvent.noNode()))
                     .filter(node -> count(node) < times)

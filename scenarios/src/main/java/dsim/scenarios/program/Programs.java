@@ -26,7 +26,7 @@ public interface Programs extends AutoCloseable {
     /** The support for a language, which {@link ServiceLoader} finds. */
     interface Provider {
 
-        /** As {@link Programs#open}. */
+        /** Implements {@link Programs#open}. */
         Programs open(Scenario scenario);
     }
 
@@ -59,7 +59,7 @@ public interface Programs extends AutoCloseable {
                 .open(scenario);
     }
 
-    /** For each node with a program, what starts it. */
+    /** For each node with a program, the function that starts the program. */
     ImmutableMap<Address, Function<Machine, Program>> starters(List<StepListener> listeners);
 
     /** The sink through which rules and checkers see the messages. */

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The command line of a program: {@code [NAME=VALUE ...] FILE [ARGUMENT ...]}, or {@code -m MODULE} in the place of the file.
  *
- * @param file the source file, also that of a module
+ * @param file the source file, also if the command names a module
  * @param module empty for a file
  */
 public record PythonCommand(

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * A text with placeholders: {@code {n}}, arithmetic such as {@code {6000+n}}, {@code {name}} and {@code {port:gcd}}. Other braces,
- * such as those of JSON, are text.
+ * such as in JSON, are text.
  */
 public record Template(String text) {
 

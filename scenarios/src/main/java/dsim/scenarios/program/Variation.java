@@ -36,7 +36,7 @@ public enum Variation {
                 || group.edition().isAtLeast(ProgramSettings.Edition.FOURTH);
     }
 
-    /** Such as {@code thread switches, hash() in each process}. */
+    /** Names some variations, such as {@code thread switches, hash() in each process}. */
     public static String nouns(Collection<Variation> variations) {
         return variations.stream().map(each -> each.noun).collect(Collectors.joining(", "));
     }

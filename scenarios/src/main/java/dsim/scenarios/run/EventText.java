@@ -80,7 +80,7 @@ public final class EventText {
         return line.stripTrailing();
     }
 
-    /** Such as {@code p1->p3 RequestVote#2 term=4}. */
+    /** Describes a message, such as {@code p1->p3 RequestVote#2 term=4}. */
     private static String message(TraceEvent event, MessageIdentity identity) {
         return join(identity.toString(), content(event));
     }

@@ -34,7 +34,7 @@ final class LastLines implements TraceSink {
         return STATE_CHANGES;
     }
 
-    /** None if no program has printed anything. */
+    /** The sections for the report; none if no program has printed anything. */
     ImmutableList<Section> sections() {
         Section facts = new Facts(
                 "lastLines",

@@ -169,7 +169,7 @@ final class ProgramRun implements TraceSink {
                 result.thrown());
     }
 
-    /** The verdicts with those of the checkers. These judge only a run that has reached its end. */
+    /** The verdicts of the run, including the checkers' verdicts. These judge only a run that has reached its end. */
     private List<Verdict> checked(RunResult result) {
         ImmutableList<ExpectationSpec> claims = result.scenario().claims();
         List<Verdict> verdicts = new ArrayList<>(result.verdicts());

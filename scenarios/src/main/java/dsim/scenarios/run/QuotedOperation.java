@@ -81,7 +81,7 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return value.orElse("nothing");
     }
 
-    /** Such as {@code n1 writes k = 7 (acknowledged at 1.020 s)}. */
+    /** Describes the operation, such as {@code n1 writes k = 7 (acknowledged at 1.020 s)}. */
     String words() {
         String outcome = isRefused() ? "refused" : isRead() ? "answered" : "acknowledged";
         return node() + " " + action() + " ("

@@ -124,7 +124,7 @@ public final class RunReport {
         return this;
     }
 
-    /** Adds the values that override those of the scenario file, such as {@code 30%} for {@code network.loss}. */
+    /** Adds the values that override the scenario file, such as {@code 30%} for {@code network.loss}. */
     public RunReport overrides(ImmutableList<Fact> values) {
         overrides = values;
         return this;
@@ -142,13 +142,13 @@ public final class RunReport {
         return this;
     }
 
-    /** Adds sections after those of the algorithms. */
+    /** Adds sections after the algorithms' sections. */
     public RunReport sections(ImmutableList<Section> more) {
         sections = more;
         return this;
     }
 
-    /** Adds warnings about the scenario's files to those of the run. */
+    /** Adds warnings about the scenario's files to the run's warnings. */
     public RunReport warnings(List<String> sentences) {
         warnings.addAll(0, sentences);
         return this;
@@ -399,7 +399,7 @@ public final class RunReport {
         return moments.computeIfAbsent(Math.round(nanos / 1e6), key -> new Moment(nanos));
     }
 
-    /** For programs: the fault as the scenario has it. */
+    /** The fault as the scenario states it, for programs that read the report. */
     private static String fault(FaultReport.Line line) {
         FaultSchedule.Entry entry = line.entry();
         String lasting =

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param digest the digest of all events, as 32 hexadecimal digits
  * @param marks the checkpoints of the digest, to locate the first difference from another run
  * @param virtualNanos the virtual time at the end
- * @param verdicts the results of the expectations in the order of the scenario, then that of an exception or exceeded limit
+ * @param verdicts the results of the expectations in the order of the scenario, then the verdict on an exception or exceeded limit
  * @param ledger the effects of each fault
  * @param metrics the metrics by name
  * @param roles the changes of roles over time
@@ -50,7 +50,7 @@ public record RunResult(
         return count == null ? 0 : (long) count.value().orElse(0);
     }
 
-    /** The number of events: those of the digest, and the lines of the event log. */
+    /** The number of events in the digest, which is also the number of events in the log. */
     public long events() {
         return marks.events();
     }

@@ -127,7 +127,7 @@ final class RunStory {
         return sentences.build();
     }
 
-    /** Such as {@code for 6.6 s (3 gaps).} Periods of the kind that follow each other count as one. */
+    /** The total length of some periods, such as {@code for 6.6 s (3 gaps).} Periods of the kind that follow each other count as one. */
     private static Optional<String> total(List<Period> periods, IntPredicate isOfKind, String noun) {
         long nanos = 0;
         int count = 0;

@@ -22,7 +22,7 @@ public final class Quantity {
     private static final Pattern LOOSELY = Pattern.compile("([-+]?)([0-9]*[.,]?[0-9]+)( *)(\\D*)");
     private static final Pattern SEVERAL = Pattern.compile("([0-9]+)([a-z]+)");
 
-    /** Of each text of units, the parts are separated by commas; a name and its value by a space. */
+    /** Splits a table of units. Commas separate its entries, and a space separates a name from its value. */
     private static final Splitter.MapSplitter TABLE = Splitter.on(',')
             .trimResults()
             .omitEmptyStrings()

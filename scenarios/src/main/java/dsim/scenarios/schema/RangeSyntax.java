@@ -49,7 +49,7 @@ final class RangeSyntax {
         return new Range<>(least, most);
     }
 
-    /** One end of a range; if it has no unit, with that of the other end. */
+    /** Returns one end of a range. If that end has no unit, it gets the unit of the other end. */
     private static String withUnitOf(String end, String other) {
         Matcher unit = UNIT.matcher(end);
         return unit.matches() && BARE.matcher(other).matches() ? other + unit.group(1) : other;

@@ -198,7 +198,7 @@ public final class Scope {
         return Optional.empty();
     }
 
-    /** The nodes with a name: that of a node or a group, or {@code all}. */
+    /** The nodes that a name stands for. It may name a node or a group, or be {@code all}. */
     public Optional<ImmutableList<Address>> nodes(String name) {
         DeclaredGroup group = groups.get(name);
         if (group != null) {

@@ -108,7 +108,7 @@ public record Correction(String owner, Revision revision) {
         return revision.results().stream().anyMatch(value::concerns);
     }
 
-    /** Such as {@code cristian, revision 2: answers to an earlier request are ignored}. */
+    /** The correction in words, such as {@code cristian, revision 2: answers to an earlier request are ignored}. */
     @Override
     public String toString() {
         return owner + ", revision " + revision.number() + ": " + revision.correction();

@@ -47,7 +47,7 @@ public record Results(ImmutableMap<Key, Object> values) {
      * The place of a value.
      *
      * @param field of the record
-     * @param name of the check, fault or metric; that of the field if it has a single value
+     * @param name the name of the check, fault or metric; for a field with a single value, the name of the field
      */
     public record Key(String field, String name, String part) {
 

@@ -50,7 +50,7 @@ public record SeedList(Seed first, long size, ImmutableMap<Seed, String> given) 
                 : "";
     }
 
-    /** Such as {@code 1..30}. */
+    /** The seeds in short, such as {@code 1..30}. */
     @Override
     public String toString() {
         return size == 1 ? text(first) : text(first) + (given.isEmpty() ? ".." : ", ..., ") + text(get(size - 1));

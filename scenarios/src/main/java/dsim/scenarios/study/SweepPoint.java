@@ -57,7 +57,7 @@ public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario,
         return isShare ? MeanInterval.Kind.SHARE : MeanInterval.Kind.AMOUNT;
     }
 
-    /** Such as {@code nodes.p.count=4, network.loss=1%}; empty if nothing is varied. */
+    /** The varied values, such as {@code nodes.p.count=4, network.loss=1%}; empty if nothing is varied. */
     public String label() {
         return values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())

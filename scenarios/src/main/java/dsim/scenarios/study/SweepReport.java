@@ -139,7 +139,7 @@ public final class SweepReport {
     /**
      * Creates a report.
      *
-     * @param overrides the values that replace those of the file in all runs
+     * @param overrides the values that override the scenario file in all runs
      * @param command creates the command line of a single run from its seed and values
      */
     public SweepReport(
@@ -158,7 +158,10 @@ public final class SweepReport {
         this.shown = shown();
     }
 
-    /** The metrics to show: those that the scenario measures, or else those that it checks and those of its algorithms, and the target's. Default: messages. */
+    /**
+     * The metrics to show: the metrics that the scenario measures, or else its checked metrics and its algorithms' metrics; and the
+     * target's metric. Default: messages.
+     */
     private ImmutableList<String> shown() {
         Stream<MetricDefinition> bounded = scenario.claims().stream()
                 .flatMap(claim ->

@@ -40,7 +40,7 @@ public final class DiagnosticFormatter {
         return of(problems, noun, WIDTH);
     }
 
-    /** As {@link #of(Collection, String)}, for lines of any width. */
+    /** Formats problems as {@link #of(Collection, String)} does, for lines of any width. */
     public static String of(Collection<Diagnostic> problems, String noun, int width) {
         DiagnosticFormatter formatter = new DiagnosticFormatter(width);
         ImmutableListMultimap<String, Diagnostic> byOrigin =

@@ -31,12 +31,12 @@ public final class Diagnostics {
         return problems.isEmpty();
     }
 
-    /** In the order of the texts. */
+    /** The problems, in the order of their places in the files. */
     public ImmutableList<Diagnostic> problems() {
         return inOrder(problems);
     }
 
-    /** In the order of the texts. */
+    /** The warnings, in the order of their places in the files. */
     public ImmutableList<Diagnostic> warnings() {
         return inOrder(warnings);
     }

@@ -29,7 +29,7 @@ public interface ResourceLoader {
         return Optional.empty();
     }
 
-    /** Whether its scenarios may run programs. Those of records, pages and clusters may not. */
+    /** Whether its scenarios may run programs. Scenarios from records, pages and clusters may not. */
     default boolean allowsPrograms() {
         return false;
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 /** The syntax tree of a scenario. Each part has its position in the source. Decoding a scenario adds the defaults. */
 public sealed interface Tree {
 
-    /** The position in the source; of a mapping or list, that of its key. */
+    /** The position in the source. For a mapping or a list, this is the position of its key. */
     SourceRange place();
 
     /** A noun phrase for diagnostics: the text in quotes, or a word such as {@code a list}. */
@@ -153,7 +153,7 @@ public sealed interface Tree {
             entries = sorted;
         }
 
-        /** Overrides entries with those of another mapping. Mappings in both are merged. */
+        /** Overrides entries with the entries of another mapping. Mappings in both are merged. */
         public void putAll(Mapping other) {
             other.entries.forEach((key, entry) -> {
                 Optional<Tree> mine = value(key);

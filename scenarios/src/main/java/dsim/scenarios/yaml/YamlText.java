@@ -270,7 +270,9 @@ public final class YamlText {
         }
     }
 
-    /** Replaces a merge key by the entries of its mappings. Own keys take precedence, then those of earlier mappings. */
+    /**
+     * Replaces a merge key by the entries of its mappings. The mapping's own keys take precedence, and then the keys of earlier mappings.
+     */
     private void merge(Tree merged, Tree.Mapping into) {
         SourceRange key = into.keyPlace(MERGE);
         into.remove(MERGE);
@@ -384,7 +386,7 @@ public final class YamlText {
         return at(before.lines(), before.columns(before.lines()) + 1);
     }
 
-    /** The position of a character; behind the last line, that of its end. */
+    /** The position of a character. A position after the last line becomes the end of that line. */
     private SourceRange at(int line, int column) {
         int inside = Math.min(line, origin.lines());
         int behind = origin.columns(inside) + 1;

@@ -28,7 +28,7 @@ final class Bottom implements BucketRing.Consumer {
     private int unsortedSize;
     private long start;
 
-    /** Sorted from {@code head} to {@code tail}. Those before {@code ready} may be polled. */
+    /** Sorted from {@code head} to {@code tail}. The entries before {@code ready} may be polled. */
     private long[] entries = new long[64];
 
     /** The slots to prefetch. */

@@ -29,7 +29,7 @@ final class BucketRing {
     private final int indexMask;
     private final long offsetMask;
 
-    /** By bucket, the position of its next entry. A multiple of CHUNK means that its chunk is full; 0 means that it has none. */
+    /** For each bucket, the position of its next entry. A multiple of CHUNK means that its chunk is full; 0 means that it has none. */
     private final int[] ends;
 
     private final long[] occupied;

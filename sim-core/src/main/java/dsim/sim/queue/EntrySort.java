@@ -11,7 +11,7 @@ final class EntrySort {
     private static final int FEW = 24;
     private static final int DIGIT_BITS_MAX = 17;
 
-    /** By digit: first the number of entries, then the position of the next entry. All 0 between sorts. */
+    /** For each digit, first the number of entries, then the position of the next entry. All 0 between sorts. */
     private int[] positions = new int[2 * FEW];
 
     /**

@@ -14,7 +14,7 @@ final class Binding {
     final Host.Family family;
     boolean isListening;
 
-    /** Its own, or those of its connections. */
+    /** The buffer sizes of this socket, or of the connections that it accepts. */
     SocketBuffers buffers = SocketBuffers.DEFAULT;
 
     KeepAlive.Options keepAlive = KeepAlive.Options.OFF;

@@ -25,7 +25,7 @@ final class StrayDatagrams {
     private final Map<Address, Stray> strays = new LinkedHashMap<>();
     private final Set<Address> reached = new HashSet<>();
 
-    /** By the name of the node and the port. */
+    /** The numbers of overflows, by the name of the node and the port. */
     private final Map<Address, Integer> overflows = new LinkedHashMap<>();
 
     void onOverflow(Binding socket) {

@@ -17,7 +17,7 @@ final class CongestionWindow {
 
     private long transmissions;
 
-    /** The first transmission after the last reduction. What happens to earlier ones has been answered by that reduction. */
+    /** The first transmission after the last reduction. That reduction already accounts for the fate of earlier segments. */
     private long reducedAt;
 
     /** The most segments that a transfer has had in flight since then. */

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * {@link CongestionWindow}, the buffers, and the rate of the lines.
  *
  * <p>The network says at once whether and when a segment arrives. The sender acts on that only when a real one could: at the
- * acknowledgement, at that of a later segment, or at a timeout. Acknowledgements are never lost and use no bandwidth, so they are
- * times, not packets. The flow wakes up for one only if it waits for it. Model and limits: {@code docs/network.md}.
+ * acknowledgement, at the acknowledgement of a later segment, or at a timeout. Acknowledgements are never lost and use no
+ * bandwidth, so they are times, not packets. The flow wakes up for one only if it waits for it. Model and limits:
+ * {@code docs/network.md}.
  */
 public final class Flow {
 
@@ -28,7 +29,7 @@ public final class Flow {
     /** The smallest buffer: two segments. */
     public static final int BUFFER_BYTES_MIN = 2 * Segment.BYTES_MAX;
 
-    /** So many segments wait for a line, as with Linux's small queues. The others stay here, so that flows take turns. */
+    /** At most this many segments wait for a line, as with Linux's small queues. The others stay here, so that flows take turns. */
     private static final int QUEUED_MAX = 2;
 
     private static final Comparator<Segment> FIRST_BYTES_FIRST = Comparator.<Segment>comparingLong(
@@ -321,7 +322,7 @@ public final class Flow {
         }
     }
 
-    /** Sends nothing more. What the network has taken still arrives. */
+    /** Sends nothing more. Segments that are already in the network still arrive. */
     public void abort() {
         end(/* hasTimedOut= */ false);
     }

@@ -8,6 +8,6 @@ package dsim.sim.tcp;
  */
 public record Patience(long connectNanos, long sendNanos) {
 
-    /** With the defaults of {@code tcp_syn_retries} and {@code tcp_retries2}. */
+    /** The patience of Linux, with the defaults of {@code tcp_syn_retries} and {@code tcp_retries2}. */
     public static final Patience LINUX = new Patience(127_000_000_000L, 924_000_000_000L);
 }

@@ -2,7 +2,7 @@ package dsim.sim.tcp;
 
 import dsim.network.TcpModel;
 
-/** How long a sender waits before it repeats a segment that has no answer. The values are those of Linux; see RFC 6298. */
+/** How long a sender waits before it repeats a segment that has no answer. The values are the same as on Linux; see RFC 6298. */
 public final class Retransmission {
 
     private static final long MARGIN_NANOS = 200_000_000L;

@@ -26,7 +26,10 @@ final class Segment {
 
     int transmissions;
 
-    /** Of its latest transmission: how many the flow has made before, and its times. */
+    /**
+     * The number of transmissions that the flow made before this segment's latest transmission. The times below belong to that
+     * transmission.
+     */
     long number;
 
     long leavesAt;

@@ -31,10 +31,13 @@ public abstract class Write {
         return start + bytes;
     }
 
-    /** It has arrived, and so have all writes before it. */
+    /** Called when this write has arrived, and so have all writes before it. */
     protected abstract void onArrival();
 
-    /** Its first bytes have arrived, and more follow. Called only if the connection {@link Flow.Connection#readsParts}. */
+    /**
+     * Called when the first bytes of this write have arrived, and more follow. Called only if the connection
+     * {@link Flow.Connection#readsParts}.
+     */
     protected void onPart(int arrivedBytes) {}
 
     /** The flow has ended before all of it was on its way. */

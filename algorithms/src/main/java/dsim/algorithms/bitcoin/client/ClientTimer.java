@@ -6,12 +6,12 @@ public enum ClientTimer {
     HEADERS_TIMEOUT,
     INVENTORY_TIMEOUT,
     BLOCK_TIMEOUT,
-    /** For the block after it, whose header is not known. */
+    /** Ends the wait for the following block, whose header is not known. */
     NEXT_BLOCK_TIMEOUT,
-    /** For earlier blocks that contain spent outputs. */
+    /** Ends the wait for earlier blocks that contain spent outputs. */
     EARLIER_BLOCKS_TIMEOUT,
-    /** For the peer to request an announced block. */
+    /** Ends the wait for the peer to request an announced block. */
     REQUEST_TIMEOUT,
-    /** For the peer to react to a submitted block. */
+    /** Ends the wait for the peer to react to a submitted block. */
     VERDICT_TIMEOUT
 }

@@ -51,8 +51,8 @@ import java.util.Set;
 /**
  * A full node: serves the blocks of a real chain, validates and relays new blocks, and emulates a node implementation.
  *
- * <p>Source: the observed behavior of four node implementations, see {@link NodeProfile} and {@link Misbehavior}; elsewhere
- * that of Bitcoin Core. Departures: there are no transactions outside of blocks.
+ * <p>Source: the observed behavior of four node implementations, see {@link NodeProfile} and {@link Misbehavior}; elsewhere the
+ * behavior of Bitcoin Core. Departures: there are no transactions outside of blocks.
  *
  * <p>Peers may be malicious. The memory that one of them can occupy is limited (connections, blocks, requests, bans), and so
  * is the answer to one request.
@@ -623,7 +623,7 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
         react(session, reaction, new Reject(command, misbehavior.code, reason, Optional.of(hash)));
     }
 
-    /** Also sent to the peer that delivered the block: this confirms that it was accepted. */
+    /** Announces a block to all peers. For the peer that delivered the block, this confirms that it was accepted. */
     private void announce(Hash256 hash) {
         for (Session session : ready()) {
             context.emit(new BlockAnnounced(session.peer, hash));

@@ -39,8 +39,8 @@ public enum NodeProfile {
     final int protocol;
 
     /**
-     * The services that it offers: those of the real node that are provided here, and bit 28, by which Knots recognises its
-     * own kind.
+     * The services that the node offers: the real node's services as far as dsim provides them, and bit 28, by which Knots
+     * recognises its own kind.
      */
     final long services;
 

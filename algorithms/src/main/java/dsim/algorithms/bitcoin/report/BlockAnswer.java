@@ -50,7 +50,7 @@ final class BlockAnswer {
         return validation.isValid() ? "✓ find no violation" : "✗ reject it";
     }
 
-    /** Why the tampered block has a valid proof of work; empty if it has none, or that of the original. */
+    /** Why the tampered block has a valid proof of work; empty if it has none, or still has the original block's proof. */
     static String proofOfWork(TamperedBlock it) {
         BlockHeader header = it.tampering().last().block().header();
         if (!header.hasProofOfWork() || header.equals(it.tampering().original().header())) {

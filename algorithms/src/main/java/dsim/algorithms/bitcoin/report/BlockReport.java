@@ -393,7 +393,7 @@ final class BlockReport {
                 new Fact("header", "", HexFormat.of().formatHex(header.toByteArray())));
     }
 
-    /** An input or output, with its index and that of its transaction. */
+    /** An input or output, with its index and the index of its transaction. */
     private record Part<T>(int transaction, int index, T it) {}
 
     private static <T> Stream<Part<T>> parts(int transaction, List<T> all) {
@@ -495,7 +495,7 @@ final class BlockReport {
         }
     }
 
-    /** Evidence is that of the tampered block where its result differs. */
+    /** The table of rules. Where a rule judges the tampered block differently, the row shows the evidence for that block. */
     private Table rules(Optional<TamperedBlock> tampered) {
         Function<Finding, Finding> after =
                 finding -> tampered.map(it -> it.last().finding(finding.rule())).orElse(finding);

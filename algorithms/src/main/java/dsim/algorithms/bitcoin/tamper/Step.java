@@ -5,7 +5,7 @@ import java.util.Locale;
 /** Versions of a block with a redirected output, by the dependent fields that are corrected, and the original. */
 public enum Step {
 
-    /** None: the header contains the old merkle root. */
+    /** Nothing is repaired: the header contains the old merkle root. */
     HEADER_UNTOUCHED,
 
     /** The merkle root in the header. */

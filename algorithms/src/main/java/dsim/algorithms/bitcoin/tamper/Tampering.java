@@ -138,7 +138,7 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
     }
 
     /**
-     * All outputs except those of one transaction.
+     * All outputs except the outputs of one transaction.
      *
      * @param revealed scripts of unknown outputs, as revealed by the inputs of the original transaction
      */

@@ -38,13 +38,14 @@ public final class ChainCoins implements Coins {
         this.isWanted = isWanted;
     }
 
-    /** For a whole chain, starting with its first block. */
+    /** Tracks the coins of a whole chain, starting with its first block. */
     public static ChainCoins ofWholeChain() {
         return new ChainCoins(Coins.NONE, true);
     }
 
     /**
-     * For the blocks before a given one. Stores only outputs that the given block spends or creates again.
+     * Tracks only the coins that a given block spends, through the blocks before it. Stores only outputs that the given block
+     * spends or creates again.
      *
      * @param isComplete whether all blocks before it will be added
      */

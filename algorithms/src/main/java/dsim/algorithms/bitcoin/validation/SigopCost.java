@@ -20,7 +20,7 @@ final class SigopCost {
 
     private SigopCost() {}
 
-    /** The number of signature checks in the scripts of a transaction, without those of spent outputs. */
+    /** The number of signature checks in the scripts of a transaction, without the checks in spent outputs. */
     static int inScripts(Transaction transaction) {
         int count = 0;
         for (TxIn input : transaction.inputs()) {

@@ -18,9 +18,9 @@ import java.util.OptionalInt;
 /**
  * The results of all consensus rules for a block. Nodes stop at the first violation; here all rules are checked.
  *
- * <p>The order is that of Bitcoin Core, with two exceptions: Core checks the witness commitment of a received block before
- * its proof of work, and the length of scripts before the spent outputs. Not checked: whether the time is in the future,
- * relative lock times (BIP 68), and script paths of taproot (BIP 342).
+ * <p>The rules are checked in the same order as in Bitcoin Core, with two exceptions: Core checks the witness commitment of a
+ * received block before its proof of work, and the length of scripts before the spent outputs. Not checked: whether the time is in
+ * the future, relative lock times (BIP 68), and script paths of taproot (BIP 342).
  *
  * @param findings in the order of {@link Rule}
  */

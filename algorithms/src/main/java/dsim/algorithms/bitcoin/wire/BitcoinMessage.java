@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Messages between Bitcoin nodes. Those that are not needed for blocks are {@link Other}. Their text has one line, whatever
+ * Messages between Bitcoin nodes. Messages that are not needed for blocks are {@link Other}. Their text has one line, whatever
  * their size.
  */
 public sealed interface BitcoinMessage {

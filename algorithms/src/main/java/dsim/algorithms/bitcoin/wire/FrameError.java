@@ -4,7 +4,7 @@ package dsim.algorithms.bitcoin.wire;
 public enum FrameError {
     OTHER_NETWORK,
 
-    /** They do not start with a magic: another protocol, or an encrypted handshake (BIP 324). */
+    /** The bytes do not start with a magic: another protocol, or an encrypted handshake (BIP 324). */
     NO_MAGIC,
 
     OVERSIZE,

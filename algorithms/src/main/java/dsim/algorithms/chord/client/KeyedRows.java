@@ -141,7 +141,7 @@ final class KeyedRows {
                         && !row.cell(0).isEmpty();
     }
 
-    /** The columns without an unnamed index and empty margins, with those of the key as the first and the fourth. */
+    /** The columns without an unnamed index and empty margins, with the key's columns as the first and the fourth. */
     private static List<Integer> columns(List<String> names, List<TableRow> rows, boolean hasHeader) {
         List<Integer> columns =
                 new ArrayList<>(IntStream.range(0, names.size()).boxed().toList());

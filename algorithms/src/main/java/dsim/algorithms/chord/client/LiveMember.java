@@ -12,7 +12,7 @@ import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Ends the run of a node that no other one can reach. A node that is to join a ring has failed until it has joined. */
+/** Ends the run of a node that no other node can reach. A node that is to join a ring has failed until it has joined. */
 public final class LiveMember implements LiveObserver {
 
     private final ChordConfig config;

@@ -91,7 +91,7 @@ public final class RingReport implements ReportObserver {
                 .build();
     }
 
-    /** Empty for a live ring with members in other processes. */
+    /** Describes the state of the ring; empty for a live ring with members in other processes. */
     private String state() {
         boolean isComplete = ring.members().stream()
                 .flatMap(member -> member.successors().stream())

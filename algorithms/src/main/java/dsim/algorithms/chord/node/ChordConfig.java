@@ -88,7 +88,7 @@ public record ChordConfig(
     public enum Rules {
         /** As published in 2001 and 2003: a newcomer knows one successor, and pointers are adopted unchecked. */
         ORIGINAL,
-        /** As proved by P. Zave in 2017: complete successor lists at join, and only live members are adopted. */
+        /** The protocol as proved by P. Zave in 2017: complete successor lists at join, and only live members are adopted. */
         CORRECTED,
         /** Section 4 of the paper of 2001: a newcomer updates all tables; members neither leave nor fail. */
         CLASSROOM

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The entries of a member: its own, copies of those of the members before it, and some on their way to another owner. Of the
+ * The entries that a member stores: its own entries, copies of its predecessors' entries, and entries on their way to another owner. Of the
  * versions of an entry, the latest one that has arrived is kept.
  */
 final class EntryStore {

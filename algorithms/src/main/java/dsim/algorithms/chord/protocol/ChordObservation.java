@@ -75,7 +75,7 @@ public sealed interface ChordObservation extends Observation {
         }
     }
 
-    /** So many of a client's keys have been answered. */
+    /** Reports how many of a client's keys have been answered. */
     record Progress(int answered, int failed, int keys) implements ChordObservation {}
 
     /** A client's node does not answer, or no other node can reach this one. */

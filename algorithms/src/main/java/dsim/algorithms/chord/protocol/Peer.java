@@ -31,7 +31,7 @@ public record Peer(BigInteger id, Address address) {
         return text(id);
     }
 
-    /** Its position among members that are sorted by identifier; -1 if it is none of them. */
+    /** This peer's position among members that are sorted by identifier; -1 if it is none of them. */
     public int positionIn(List<Peer> ring) {
         int found = Collections.binarySearch(ring, this, Comparator.comparing(Peer::id));
         boolean isFirstOfItsId = found > 0 && !ring.get(found - 1).id.equals(id);

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The nodes whose messages are used: those of this program, or published ones of the course, named by the fall quarter in which
- * they were written. What varies between published nodes is data here; {@link CourseCodec} has the rest.
+ * The implementation whose messages a node uses: dsim itself, or a published node of the course, named by the fall quarter in which
+ * it was written. This enum holds the differences between published nodes, and {@link CourseCodec} implements their common parts.
  */
 public enum Dialect {
     DSIM(160, "%s:%d", new int[0]),

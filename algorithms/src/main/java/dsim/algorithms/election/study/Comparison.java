@@ -9,7 +9,7 @@ import dsim.algorithms.election.study.ElectionTrial.Situation;
  *
  * @param dead how many of the n nodes have crashed before the election
  * @param variable what the number of messages depends on besides n
- * @param trials the situations of those of the algorithm's elections that are such a case
+ * @param trials the situations of the algorithm's elections that belong to this case
  * @param worstByLiveNodes the formula of the worst case in terms of m, the number of live nodes
  */
 public record Comparison(

@@ -35,7 +35,7 @@ import java.util.OptionalDouble;
  */
 record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
 
-    /** With fewer nodes the lower-order terms bend the curve. */
+    /** The smallest size that enters the fit. With fewer nodes, the lower-order terms bend the curve. */
     static final int FITTED_FROM = 16;
 
     /**

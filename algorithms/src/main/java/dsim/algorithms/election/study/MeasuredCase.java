@@ -49,7 +49,7 @@ record MeasuredCase(
             return rows.stream().mapToDouble(Row::total).max().orElseThrow();
         }
 
-        /** Empty if it is known for some starters only. */
+        /** The mean number of messages; empty if the number is known for some starters only. */
         OptionalDouble mean() {
             return summary().map(all -> OptionalDouble.of(all.mean())).orElse(OptionalDouble.empty());
         }

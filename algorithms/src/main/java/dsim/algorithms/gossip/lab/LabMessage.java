@@ -24,7 +24,7 @@ public sealed interface LabMessage {
         return UNKNOWN;
     }
 
-    /** Where {@link #peer} can be reached: many programs state no IP address, or that of the loopback interface. */
+    /** Where {@link #peer} can be reached: many programs state no IP address, or the loopback address. */
     default Address reachablePeer(Address from) {
         String host = peer().host();
         boolean isStated = !host.equals(UNKNOWN_HOST) && !host.startsWith("127.") && !host.equals("localhost");
@@ -41,7 +41,7 @@ public sealed interface LabMessage {
         return "";
     }
 
-    /** Its time stamp, as written. */
+    /** The time stamp of the message, as written. */
     default String time() {
         return "";
     }

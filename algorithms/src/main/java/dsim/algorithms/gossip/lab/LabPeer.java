@@ -206,7 +206,7 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
 
     // ---- registration
 
-    /** Registers with as many seeds as are missing. Those that have not answered come last. */
+    /** Registers with as many seeds as are missing. Seeds that have not answered come last. */
     private void register() {
         if (!asked.isEmpty()) {
             context.emit(new GossipObservation.SeedsUnresponsive(asked.size()));

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * The texts of a dialect. Each line of the table has the name of a message and a {@link Template}. The first text of a message is
- * written, the others are only read; {@code -} marks a message that the programs lack. The line {@code entry} is the form
- * of an entry in {@code <peers>}, and {@code content} that of a gossip message inside JSON.
+ * written, the others are only read; {@code -} marks a message that the programs lack. The line {@code entry} is the form of an
+ * entry in {@code <peers>}, and {@code content} is the form of a gossip message inside JSON.
  */
 final class MessageTemplates {
 

@@ -81,7 +81,7 @@ final class Template {
         return read(whole, isJson() ? JsonText.parse(whole) : Optional.empty());
     }
 
-    /** As {@link #read(String)}, for a text that {@link JsonText#parse} has seen. */
+    /** Reads a message as {@link #read(String)} does, but reuses the result of {@link JsonText#parse}. */
     Optional<ImmutableMap<String, String>> read(String whole, Optional<Object> parsed) {
         if (json.isPresent()) {
             return parsed.flatMap(json.get()::read);

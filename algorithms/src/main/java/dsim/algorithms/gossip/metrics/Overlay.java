@@ -41,7 +41,7 @@ final class Overlay extends OverlayGraph {
         /** Remote until it reports something itself. */
         private State state = State.REMOTE;
 
-        /** Its neighbours when it died. */
+        /** The neighbours that the peer had when it died. */
         private ImmutableIntArray lastNeighbours = ImmutableIntArray.of();
 
         private final IntSet neighbours = new IntSet();
@@ -185,7 +185,7 @@ final class Overlay extends OverlayGraph {
                 .toArray();
     }
 
-    /** A view of all peers, also the dead ones and those of other processes. */
+    /** A view of all peers, including dead peers and the peers of other processes. */
     @Override
     protected List<GraphDiagram.Node> nodes() {
         return Lists.transform(ContiguousSet.closedOpen(0, peers.size()).asList(), this::node);

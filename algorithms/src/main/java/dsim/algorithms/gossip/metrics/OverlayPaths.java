@@ -3,7 +3,7 @@ package dsim.algorithms.gossip.metrics;
 import java.util.Arrays;
 
 /**
- * Connected components and diameter of an undirected graph. The diameter is that of the largest component.
+ * Connected components and diameter of an undirected graph. The diameter is measured in the largest component.
  *
  * <p>The diameter is exact where the bounds meet within {@value #BUDGET} steps, a step being one look at a link: for up to some
  * 10,000 vertices, and for larger graphs with a vertex near to all others.

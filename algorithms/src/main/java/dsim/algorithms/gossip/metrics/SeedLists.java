@@ -26,8 +26,8 @@ import java.util.Set;
  * is meaningful when the network is at rest.
  *
  * <p>An entry refers to the incarnation of a peer that last registered with that seed. A peer that restarted and registered
- * elsewhere may still be listed in its earlier incarnation, because seeds do not communicate: such an entry is a ghost, like
- * that of a peer that is down.
+ * elsewhere may still be listed in its earlier incarnation, because seeds do not communicate: such an entry is a ghost, like the
+ * entry of a peer that is down.
  */
 final class SeedLists implements TraceSink {
 

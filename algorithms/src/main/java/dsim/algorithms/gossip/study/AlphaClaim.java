@@ -122,7 +122,7 @@ enum AlphaClaim {
                         + result.fit + " fit: " + result.numbers() + ".");
     }
 
-    /** Empty unless the rule has a fit at each size. */
+    /** Tests the claim for one rule; empty unless the rule has a fit at each size. */
     private static Optional<Result> result(
             AlphaReport report,
             AttachmentTheory rule,

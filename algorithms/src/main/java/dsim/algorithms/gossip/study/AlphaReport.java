@@ -263,7 +263,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 .build();
     }
 
-    /** For programs: the number of peers by degree. */
+    /** The number of peers of each degree, for programs that read the report. */
     private Table tallies() {
         return Table.of("degrees", "", fits)
                 .words("rule", "rule", fit -> fit.theory().title())

@@ -16,7 +16,7 @@ record AttachmentTheory(Attachment rule) {
         return rule.attach().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Such as {@code preferential, a = -1}. */
+    /** The name of the rule in a report, such as {@code preferential, a = -1}. */
     String title() {
         return rule.attach() == Attachment.Rule.PREFERENTIAL
                 ? word() + ", a = " + Numbers.exact(rule.attractiveness())

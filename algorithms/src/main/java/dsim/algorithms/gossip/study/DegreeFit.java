@@ -107,7 +107,7 @@ record DegreeFit(
         return half;
     }
 
-    /** The largest difference between the share of peers that have a degree or more, and that of a law. */
+    /** The largest difference between the share of peers that have a degree or more, and the share that a law predicts. */
     double distanceFrom(DegreeLaw law) {
         Tally tally = tally();
         double largest = 0;

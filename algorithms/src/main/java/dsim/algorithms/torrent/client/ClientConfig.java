@@ -18,7 +18,7 @@ record ClientConfig(
 
         PeerConfig peer) {
 
-    /** The tiers, unless the peer is given another tracker than that of its torrent. */
+    /** The tiers, unless the peer is given a tracker that differs from its torrent's tracker. */
     ImmutableList<TrackerTier> tiers() {
         return trackers.filter(all -> peer.tracker().equals(torrent.tracker().address()))
                 .orElse(ImmutableList.of());

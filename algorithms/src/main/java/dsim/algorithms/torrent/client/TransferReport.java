@@ -28,7 +28,7 @@ import java.util.Optional;
 /** Shows the progress of a transfer, and ends the run when the peer leaves. */
 final class TransferReport implements LiveObserver {
 
-    /** The rate is that of the pieces that were completed in this time, or of the blocks that a complete peer has sent. */
+    /** The rate counts the pieces that were completed in this time, or the blocks that a complete peer has sent. */
     private static final long WINDOW_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final double MEGA = 1e6;

@@ -189,7 +189,7 @@ public record Metainfo(
     /**
      * Whether a piece has the right hash.
      *
-     * @param bytes begin with those of the piece
+     * @param bytes an array that begins with the bytes of the piece
      * @param length the number of its bytes
      */
     public boolean isPiece(int piece, byte[] bytes, int length) {

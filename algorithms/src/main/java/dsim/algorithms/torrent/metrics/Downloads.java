@@ -58,7 +58,7 @@ public final class Downloads implements TraceSink {
         }
     }
 
-    /** By host name: a peer is known by the address of its socket, whose port differs. */
+    /** The members, by host name alone. A peer is known by the address of its socket, whose port differs from the node's port. */
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     /** The running nodes that still download. */

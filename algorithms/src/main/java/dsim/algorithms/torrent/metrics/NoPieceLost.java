@@ -20,7 +20,7 @@ public final class NoPieceLost implements Condition {
     private final Map<Address, PieceSet> stored = new HashMap<>();
     private final Set<Address> present = new HashSet<>();
 
-    /** By piece: the number of present peers that have it. */
+    /** For each piece, the number of present peers that have it. */
     private final int[] copies;
 
     private int lost;

@@ -31,7 +31,7 @@ public final class SwarmTheory {
         return () -> statements(run, downloads);
     }
 
-    /** The bounds are those of the last of all downloads. */
+    /** Whether all downloads are complete. The bounds apply to the last download only. */
     private static boolean isComplete(Distribution distribution, Downloads downloads) {
         return downloads.completed().value().orElse(0) == distribution.downloaders();
     }
@@ -107,8 +107,8 @@ public final class SwarmTheory {
         private static final int LIVES_MIN = 5;
 
         /**
-         * Empty unless all peers without the file join at random times during several lives of a peer, upload, and stay for the
-         * same time.
+         * The steady state of a swarm; empty unless all peers without the file join at random times during several lives of a peer,
+         * upload, and stay for the same time.
          */
         static Optional<SteadyState> of(Deployment<SwarmConfig> run, Distribution distribution) {
             ImmutableList<SwarmConfig> joining = run.groups().stream()

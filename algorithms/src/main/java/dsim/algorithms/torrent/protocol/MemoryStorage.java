@@ -29,7 +29,7 @@ public final class MemoryStorage implements Storage<TorrentMessage> {
     private final PieceSet pieces;
     private final Map<Integer, IncompletePiece> incomplete = new HashMap<>();
 
-    /** By length. */
+    /** The blocks, by their length. */
     private final Map<Integer, Blob> blocks = new HashMap<>();
 
     /**

@@ -15,7 +15,7 @@ import java.util.Objects;
  */
 record DistributionTrial(boolean isSwarm, int nodes, long seed) {
 
-    /** The upload bandwidth of the server, in multiples of that of a node. */
+    /** The upload bandwidth of the server, in multiples of a node's upload bandwidth. */
     static final double SERVER = 10;
 
     private static final int PIECES = 64;

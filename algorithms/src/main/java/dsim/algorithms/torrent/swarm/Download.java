@@ -15,7 +15,7 @@ final class Download {
     /** A piece of which at least one block has been requested. */
     private static final class BegunPiece {
 
-        /** By block: how many peers have been asked, or {@link #RECEIVED}. */
+        /** For each block, how many peers have been asked, or {@link #RECEIVED}. */
         private final int[] asked;
 
         private int unasked;
@@ -35,7 +35,7 @@ final class Download {
     private final Rng random;
     private final PieceSet pieces;
 
-    /** By piece: how many connected peers have it. */
+    /** For each piece, how many connected peers have it. */
     private final int[] availability;
 
     private final Map<Integer, BegunPiece> begun = new LinkedHashMap<>();

@@ -56,7 +56,7 @@ public record PeerConfig(
 
     /** The peers that are told of a new piece. */
     public enum HaveTo {
-        /** As BEP 3 says. */
+        /** All connected peers, as BEP 3 says. */
         ALL,
         /** Saves messages in a simulation. Real clients may hang up at the second bitfield. */
         LACKING

@@ -19,7 +19,7 @@ final class PeerConnection {
     private final Duration createdAt;
     private Duration openedAt;
 
-    /** Empty until the peer's handshake has arrived. */
+    /** The id of the peer; empty until its handshake has arrived. */
     private ByteString peerId = ByteString.empty();
 
     PieceSet pieces;

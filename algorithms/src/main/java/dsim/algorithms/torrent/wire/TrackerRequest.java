@@ -24,7 +24,7 @@ import java.util.Optional;
 /** A request to a tracker: a GET request of HTTP 1.0. */
 final class TrackerRequest {
 
-    /** The last part of the path, instead of that of announcements (BEP 48). */
+    /** The last part of the path of a scrape request, where an announcement has {@code /announce} (BEP 48). */
     private static final String SCRAPE = "/scrape";
 
     private static final String INFO_HASH = "info_hash";

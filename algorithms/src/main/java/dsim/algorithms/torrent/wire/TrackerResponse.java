@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** The answer of an HTTP tracker. It is read as leniently as libtorrent does. Answers to a scrape are written only. */
 final class TrackerResponse {
 
-    /** For answers that name no interval of at least a second. */
+    /** The interval that is assumed for answers that name no interval of at least a second. */
     private static final long INTERVAL_USUAL_SECONDS = 10;
 
     private static final int IPV4_SIZE = 4;

@@ -104,7 +104,7 @@ public final class SparkConnection {
                 + " selects another Spark than that in " + spark.get(0).getParent());
     }
 
-    /** The jars that the executors need: first that of dsim, then those of {@code --algorithms}. */
+    /** The jars that the executors need: first dsim's jar, then the jars of {@code --algorithms}. */
     private ImmutableList<Path> jars() {
         ImmutableList<Path> jars = Stream.concat(
                         CodeFingerprint.homes(console.algorithms()).stream(),

@@ -14,7 +14,7 @@ public final class BuildVersion implements IVersionProvider {
         return new String[] {"dsim " + number()};
     }
 
-    /** Such as {@code 0.1.0}. */
+    /** The version number, such as {@code 0.1.0}. */
     public static String number() {
         Properties properties = new Properties();
         try (InputStream resource = BuildVersion.class.getResourceAsStream("version.properties")) {

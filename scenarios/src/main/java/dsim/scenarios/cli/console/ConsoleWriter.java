@@ -11,10 +11,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Writes to a standard stream. Lines end with a line feed on every system, as those of reports do. */
+/** Writes to a standard stream. Lines end with a line feed on every system, as they do in reports. */
 final class ConsoleWriter extends FilterWriter {
 
-    /** For the signs of reports that a code page lacks. */
+    /** ASCII spellings for the signs of reports that a code page lacks. */
     private static final ImmutableMap<Character, String> SPELLINGS = ImmutableMap.of(
             '→', "->", '–', "-", '−', "-", '…', "...", '≤', "<=", '≥', ">=", '±', "+-", '×', "x", '≈', "~", 'α',
             "alpha");

@@ -29,7 +29,7 @@ public final class Inputs {
     }
 
     /**
-     * Whether a file was read, or is named by another argument than that of the output.
+     * Whether a file was read, or is named by an argument other than the output's.
      *
      * @param isNamedAsOutput whether an argument asks for the file as an output
      */

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The standard output of the process. Unlike {@link System#out} it reports errors, except that of a closed pipe, as in {@code
- * dsim list | head -1}.
+ * The standard output of the process. Unlike {@link System#out} it reports errors, except for a closed pipe, as in
+ * {@code dsim list | head -1}.
  */
 final class StandardOutput extends OutputStream {
 

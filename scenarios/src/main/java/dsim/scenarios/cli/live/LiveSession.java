@@ -74,7 +74,7 @@ final class LiveSession {
         this.files = files;
     }
 
-    /** Sets the values that override those of the scenario file. */
+    /** Sets the values that override the scenario file. */
     LiveSession overrides(ImmutableList<Fact> values) {
         overrides = values;
         return this;

@@ -77,7 +77,7 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
         return new AddressList(ImmutableMap.copyOf(lines), table.summary(named, used));
     }
 
-    /** Such as {@code Seeds 2026}, which above hosts with dots is not a host and a port. */
+    /** Whether a row is a title such as {@code Seeds 2026}. Above host names with dots, it is not read as a host and a port. */
     private static boolean isTitle(TableRow row) {
         return row.width() == 2
                 && row.cell(0).matches("[A-Z][a-z]+")

@@ -91,7 +91,7 @@ public final class ArgumentHints {
     /**
      * Refuses a scenario that is given as a record.
      *
-     * @throws UsageException if the name is that of a scenario
+     * @throws UsageException if the name belongs to a scenario
      */
     public static void refuseScenario(Console console, String name, Path file) {
         if (ScenarioSource.isYaml(file.toString())

@@ -70,14 +70,14 @@ final class CommandSuggester {
         return console.algorithms().scenarios().has(word) || ScenarioSource.isYaml(word);
     }
 
-    /** For {@code measure degrees.csv}. */
+    /** The suggestion for {@code measure degrees.csv}. */
     private Optional<String> valuesToFit() {
         return isFile() && !previous().startsWith("-")
                 ? Optional.of(console.call().with("measure", "powerlaw", word).toString())
                 : Optional.empty();
     }
 
-    /** For {@code measure gossip}: the study whose description has the word. */
+    /** The suggestion for {@code measure gossip}: the study whose description has the word. */
     private Optional<String> study() {
         return command.getSubcommands().entrySet().stream()
                 .filter(study -> String.join(
@@ -89,14 +89,14 @@ final class CommandSuggester {
                 .map(study -> console.call().with("measure", study.getKey()).toString());
     }
 
-    /** For {@code run --seeds 1..10}. */
+    /** The suggestion for {@code run --seeds 1..10}. */
     private Optional<String> manySeeds() {
         return arguments.get(0).equals("run") && word.matches("--seeds(=.*)?")
                 ? replacing(0, 1, "sweep")
                 : Optional.empty();
     }
 
-    /** For {@code --json report.json}. */
+    /** The suggestion for {@code --json report.json}. */
     private Optional<String> redirection() {
         return previous().equals("--json") && word.endsWith(".json")
                 ? replacing(at, at + 1).map(line -> line + " > " + new Command(ImmutableList.of(word)))
@@ -113,7 +113,7 @@ final class CommandSuggester {
                 : Optional.empty();
     }
 
-    /** For an option that is a value of the scenario, such as {@code --nodes 10}. */
+    /** The suggestion for an option that is a value of the scenario, such as {@code --nodes 10}. */
     private Optional<String> setting() {
         if (!word.startsWith("--")
                 || arguments.size() < 2

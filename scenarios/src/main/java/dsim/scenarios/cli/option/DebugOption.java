@@ -77,7 +77,7 @@ public final class DebugOption {
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))));
     }
 
-    /** It prints to standard error, since standard output has the report. */
+    /** Talks to the user on standard error, because the report goes to standard output. */
     private record Terminal(String node, int port, Console console, Interruption interruption, BufferedReader in)
             implements Debugger {
 

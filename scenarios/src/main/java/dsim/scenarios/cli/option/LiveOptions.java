@@ -102,7 +102,7 @@ public final class LiveOptions {
     }
 
     /**
-     * The given seed, or that of the environment, or a random one: programs on one network need different random numbers.
+     * The given seed, or the seed in the environment, or a random seed: programs on one network need different random numbers.
      *
      * @throws UsageException if it is not a seed
      */

@@ -61,21 +61,21 @@ public final class OptionValues {
         return range;
     }
 
-    /** The seed that overrides that of the file: {@code --seed}, or {@code DSIM_SEED} unless {@code --set} sets a seed. */
+    /** The seed that overrides the file's seed: {@code --seed}, or {@code DSIM_SEED} unless {@code --set} sets a seed. */
     public static Optional<String> seed(Console console, List<String> set, Optional<String> seed) {
         return seed.or(() -> set.stream().anyMatch(each -> each.startsWith("seed="))
                 ? Optional.empty()
                 : Optional.ofNullable(console.environment().get(Overrides.SEED_VARIABLE)));
     }
 
-    /** The values that override those of the file, for the header of a report. */
+    /** The values that override the scenario file, for the header of a report. */
     public static ImmutableList<Fact> overrides(
             Console console, List<String> set, Optional<String> seed, Optional<String> until) {
         String name = seed.isPresent() ? "seed" : "seed (" + Overrides.SEED_VARIABLE + ")";
         return overrides(set, seed(console, set, seed).map(given -> new Fact("seed", name, given)), until);
     }
 
-    /** The values that override those of the file in all runs of a sweep. */
+    /** The values that override the scenario file in all runs of a sweep. */
     public static ImmutableList<Fact> overrides(List<String> set, Optional<String> until) {
         return overrides(set, Optional.empty(), until);
     }

@@ -49,7 +49,7 @@ public final class ReportOptions {
         check(console, PageProgram.NONE);
     }
 
-    /** As {@link #check(Console)}, with a program in the HTML report. */
+    /** Checks the options as {@link #check(Console)} does, with a program in the HTML report. */
     public void check(Console console, PageProgram program) {
         files.clear();
         csv.ifPresent(file -> files.put(ResultFile.at(console, file), CsvPrinter::print));

@@ -83,7 +83,7 @@ public final class ResultFile {
         }
     }
 
-    /** Whether a path is that of a device or pipe. */
+    /** Whether a path names a device or pipe. */
     private static boolean isSpecial(Path path) {
         return Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
     }
@@ -114,7 +114,7 @@ public final class ResultFile {
         write(content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** As {@link #write(String)}, for binary content. */
+    /** Writes binary content in the same way as {@link #write(String)}. */
     public void write(byte[] bytes) {
         refuseInput();
         console.report(asked + storeAll(ImmutableMap.of(this, bytes)).get(0));
@@ -148,7 +148,7 @@ public final class ResultFile {
         private final boolean isThere = Files.exists(file);
         private Path target = file;
 
-        /** Empty if the file is unchanged, or is a device or pipe. */
+        /** The temporary file with the new content; empty if the file is unchanged, or is a device or pipe. */
         private Optional<Path> half = Optional.empty();
 
         Draft(byte[] bytes) {

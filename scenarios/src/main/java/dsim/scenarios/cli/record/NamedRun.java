@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /**
  * A run named on the command line: a scenario, the record of a run, or the recording of a live run.
  *
- * @param isLive whether the name is that of a live recording
+ * @param isLive whether the name refers to a live recording
  */
 public record NamedRun(String name, boolean isLive, Reading<Scenario> definition, Runner runner) {
 
@@ -45,7 +45,7 @@ public record NamedRun(String name, boolean isLive, Reading<Scenario> definition
      * Finds a run.
      *
      * @param source reads scenarios; the same one for all runs of a command, since a pipe can be read only once
-     * @param overrides the values that override those of a scenario; not applicable to records
+     * @param overrides the values that override a scenario; not applicable to records
      * @throws UsageException if the run does not exist or is invalid
      */
     public static NamedRun of(

@@ -50,7 +50,7 @@ public record RecordedRun(
 
     private static final int MEBIBYTES_MAX = 256;
 
-    /** The file of a record or recording, given by its path, or that of its directory or event log. */
+    /** The file of a record or recording, given by its path, or by the path of its directory or event log. */
     public static Path file(Console console, Path given) {
         Path place = console.directory().resolve(given);
         if (place.endsWith(RecordFolder.EVENTS)

@@ -59,7 +59,7 @@ public record ClassList(
     private static final Pattern PATH =
             Pattern.compile("(?i:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
 
-    /** A separator comes before a value or the name of a column, or else after that of the first column. */
+    /** A separator comes before a value or the name of a column, or else after the name of the first column. */
     private static final Pattern SEPARATOR = Pattern.compile("(?mi)^(?!#)(?:.*?([,;\t])[ \"]*(?:folder|student|" + VALUE
             + "|" + PATH + ")|[ \"]*(?:folder|student|" + OTHER_HEADING + ")[ \"]*([,;\t]))");
 

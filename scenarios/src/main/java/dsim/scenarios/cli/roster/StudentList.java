@@ -110,7 +110,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                         .anyMatch(row -> row.filled() > 1 && seeds(row).size() == row.filled());
     }
 
-    /** Long numbers, such as those of phones, and beside them short ids that are no running numbers. */
+    /** Long numbers, such as phone numbers, and beside them short ids that are no running numbers. */
     private static List<Integer> longOrNamed(DelimitedTable table) {
         List<Integer> found = new ArrayList<>(table.columnsOf(StudentList::isLong));
         List<Integer> named = table.columnsNamed("id|number");

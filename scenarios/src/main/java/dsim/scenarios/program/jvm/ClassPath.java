@@ -47,7 +47,7 @@ final class ClassPath {
     private final Set<Path> jars = new LinkedHashSet<>();
     private final Map<Path, Source> sources = new LinkedHashMap<>();
 
-    /** By their paths from their directory of the class path. */
+    /** The class files, by their paths relative to their directory of the class path. */
     private final Map<String, Path> classFiles = new TreeMap<>();
 
     /** The names in the sources and classes so far. Only a directory with such a name can be one of their packages. */
@@ -83,7 +83,7 @@ final class ClassPath {
                 : Optional.empty();
     }
 
-    /** As for Java, an entry that does not exist is no error. */
+    /** Adds an entry. As in Java, an entry that does not exist is no error. */
     private void addEntry(Path folder, String entry) throws IOException {
         if (entry.endsWith("*")) {
             for (File file : list(folder.resolve(entry.substring(0, entry.length() - 1)))) {
@@ -103,7 +103,7 @@ final class ClassPath {
         entries.add(directory);
     }
 
-    /** Also adds what its manifest names. */
+    /** Adds a jar, and the entries that its manifest names. */
     private void addJar(Path jar) throws IOException {
         if (Files.isRegularFile(jar) && jars.add(jar.toRealPath())) {
             entries.add(jar.toRealPath());

@@ -49,7 +49,7 @@ final class Compilation {
     private final Path folder;
     private final List<Diagnostic<? extends JavaFileObject>> errors = new ArrayList<>();
 
-    /** By their binary names, in the order in which the compiler has written them. */
+    /** The compiled classes, by their binary names, in the order in which the compiler has written them. */
     private final Map<String, ByteArrayOutputStream> classes = new LinkedHashMap<>();
 
     private final List<String> classesOfMain = new ArrayList<>();

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The JVM of one node, at the other end of two pipes. What the JVM itself prints goes to a log. */
+/** The JVM of one node, at the other end of two pipes. The JVM's own output goes to a log. */
 final class JvmProcess implements NodeProcess {
 
     /** Gives the pipes the descriptors 3 and 4, limits a file to 1 GiB, and leaves Ctrl-C to dsim. */
@@ -211,7 +211,7 @@ final class JvmProcess implements NodeProcess {
         return "the JVM of " + node + " (" + program.main() + ")";
     }
 
-    /** It always waits, so that no process writes to a directory that is being removed. */
+    /** Always waits for the end, so that no process writes to a directory that is being removed. */
     @Override
     public void kill(boolean awaitsEnd) {
         timer.cancel(false);

@@ -12,7 +12,7 @@ import java.util.Map;
 public interface CheckerLauncher {
 
     /**
-     * As {@link Programs#check}.
+     * Implements {@link Programs#check}.
      *
      * @param directory an empty one, for this call
      * @param disks for each node, where its files and its working directory are

@@ -23,7 +23,7 @@ final class DescribedMessages {
     /** A length or a tag may come before the described bytes. */
     private static final int OFFSET_MAX = 16;
 
-    /** Such as {@code Vote(term=2)}. */
+    /** The description of an object, such as {@code Vote(term=2)}. */
     private static final Pattern OBJECT = Pattern.compile("\\w+\\((\\w+=.*)\\)?");
 
     private static final Pattern NESTED = Pattern.compile("\\([^()]*\\)|\\[[^\\[\\]]*\\]|\\{[^{}]*\\}");

@@ -17,7 +17,10 @@ public final class NodeConnection implements AutoCloseable {
 
     private static final int LINE_BYTES_MAX = 4 << 20;
 
-    /** So many requests begin the time of a step anew. A process with an empty cache makes one for each class that it loads. */
+    /**
+     * After this many requests, the time limit of a step starts again. A process with an empty cache makes one for each class that
+     * it loads.
+     */
     private static final int FREE_REQUESTS = 20_000;
 
     private static final Splitter WORDS = Splitter.on(' ');

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Names the messages of programs by their content: by a field such as {@code type}, else by the path of an HTTP request, else by
- * the first word of the text, JSON or pickle. A length before it is skipped. These names enter the digest, while
- * reports show those of {@link MessageNaming}. Nothing is executed.
+ * the first word of the text, JSON or pickle. A length before it is skipped. These names enter the digest, while reports show the
+ * names from {@link MessageNaming}. Nothing is executed.
  */
 final class Payloads {
 

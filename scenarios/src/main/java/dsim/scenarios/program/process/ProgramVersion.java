@@ -96,7 +96,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return all;
     }
 
-    /** Empty if the file has vanished since it was found. */
+    /** The hash of a file; empty if the file has vanished since it was found. */
     private static Optional<String> hash(Path file) {
         try {
             return Optional.of(
@@ -118,7 +118,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         return fields.put("files", files).buildOrThrow();
     }
 
-    /** Such as {@code Python 3.11.7 and Java 17.0.15}. */
+    /** The languages with their versions, such as {@code Python 3.11.7 and Java 17.0.15}. */
     public String languagesInWords() {
         return languages.entrySet().stream()
                 .map(each -> each.getKey().title() + " " + each.getValue())

@@ -25,7 +25,7 @@ final class TypeByValue {
                     + "receiver|origin|node|peer|host|ip|addr|address|port|p?id|user|username|client|key|value|val|data|body|payload|"
                     + "text|content|time|timestamp|ts|clock|seq|term|file|filename)");
 
-    /** Such as {@code "header": "OFFER"} and {@code type=vote}. */
+    /** Fields that name the type of a message, such as {@code "header": "OFFER"} and {@code type=vote}. */
     private static final ImmutableList<Pattern> TYPE_FIELD = Payloads.patterns(
             QUOTE + TYPE_NAME + QUOTE + "[:,] ?b?" + QUOTE + Payloads.WORD,
             "(?<![\\w\"'])" + TYPE_NAME + "(?:=|: ?)" + Payloads.WORD);

@@ -48,7 +48,7 @@ final class PythonFiles {
     private static final ImmutableList<String> INSTALLATION =
             ImmutableList.of("pyvenv.cfg", "conda-meta", "lib-dynload", "encodings/aliases.py");
 
-    /** The words in the names of modules, and in those of other files. Digits are left out, since programs compute them. */
+    /** The words in the names of modules, and in the names of other files. Digits are left out, since programs compute them. */
     private final Set<String> moduleWords = new HashSet<>(ImmutableList.of("py", "init"));
 
     private final Set<String> dataWords = new HashSet<>();

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Migrates the resolved scenario in a record or recording. */
 public final class DefinitionMigration {
 
-    /** By algorithm: how it behaved in format 1, before it had the parameter, where that is not the default. */
+    /** For each algorithm, how it behaved in format 1, before it had the parameter, where that is not the default. */
     private static final ImmutableMap<String, String> IMPLIED =
             ImmutableMap.of("gossip-peer", "reconnect: false", "pricefeed", "any-host: true");
 
@@ -39,7 +39,7 @@ public final class DefinitionMigration {
         return PROGRAM.matcher(stored).find() ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp-timeout: 15s");
     }
 
-    /** Whether a definition names its model of TCP. Those of releases up to 0.3.0 do not, and mean the simple one. */
+    /** Whether a definition names its model of TCP. Definitions from releases up to 0.3.0 name no model, and mean the simple model. */
     public static boolean namesTcpModel(String stored) {
         return stored.lines()
                 .dropWhile(NETWORK.asPredicate().negate())

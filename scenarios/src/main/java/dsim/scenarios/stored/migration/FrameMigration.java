@@ -18,7 +18,7 @@ final class FrameMigration {
 
     private static final int FRAME_BYTES_MAX = 1 << 20;
 
-    /** By their ids in format 1. */
+    /** The protocols, by their ids in format 1. */
     private static final ImmutableMap<Integer, Protocol> PROTOCOLS = ImmutableMap.of(
             0xbb7af58d, Protocol.of(0x62a97bca, "bully", "Alive Election Leading Probe ProbeAnswer StartElection"),
             0x270252b7, Protocol.of(0x897d5228, "ring", "Coordinator Election Probe ProbeAnswer StartElection Taken"),

@@ -23,7 +23,7 @@ public final class StepMigration {
 
     private StepMigration() {}
 
-    /** Converts the steps of a format to the current one. What is invalid stays so. */
+    /** Converts the steps of a format to the current one. An invalid step stays invalid. */
     public static UnaryOperator<Map<?, ?>> from(long format) {
         return format == 1 ? new StepMigration()::step : UnaryOperator.identity();
     }

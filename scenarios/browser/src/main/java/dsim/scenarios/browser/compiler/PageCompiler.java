@@ -274,7 +274,7 @@ public final class PageCompiler {
         }
     }
 
-    /** The class path as TeaVM reads it: its own classes, and those of dsim and of libraries, rewritten when it asks for them. */
+    /** The class path as TeaVM reads it: its own classes, and the classes of dsim and of libraries, rewritten when it asks for them. */
     private final class Rewritten extends ClassLoader {
 
         private final ClassRewriter rewriter = new ClassRewriter();

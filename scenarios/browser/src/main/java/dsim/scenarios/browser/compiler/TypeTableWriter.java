@@ -47,7 +47,8 @@ import org.objectweb.asm.commons.Remapper;
 
 /**
  * Writes subclasses of {@code GeneratedTypes}: what reflection finds about the records and sealed interfaces of algorithms, and about
- * the fields of actors. The first one has the types that several algorithms share, each other one those of an algorithm.
+ * the fields of actors. The first class lists the types that several algorithms share, and each further class lists the types of
+ * one algorithm.
  */
 final class TypeTableWriter {
 
@@ -133,7 +134,7 @@ final class TypeTableWriter {
         return found;
     }
 
-    /** Whether a type can be that of a message, timer or observation, or of parameters. */
+    /** Whether a type can serve as a message, a timer, an observation or a set of parameters. */
     private static boolean isUsable(Class<?> type) {
         return isAccepted(type, Schema::of)
                 || type.isRecord() && isAccepted(type, each -> ConfigSchema.of(each.asSubclass(Record.class)));
@@ -237,7 +238,7 @@ final class TypeTableWriter {
                 && OTHERS.stream().noneMatch(Type.getInternalName(type)::startsWith);
     }
 
-    /** The fields that can change, also those of base classes. */
+    /** The fields that can change, including inherited fields. */
     private Stream<Field> fields(Class<?> type) {
         return type == Object.class
                 ? Stream.of()

@@ -106,7 +106,7 @@ public final class ActorStates implements TraceSink {
         return EventText.readable(String.valueOf(value));
     }
 
-    /** Only a list within another one needs brackets. */
+    /** Joins the items of a list. Only a nested list gets brackets. */
     private static String list(Stream<String> items, int depth) {
         String text = items.limit(TEXT_MAX).collect(Collectors.joining(", "));
         return text.isEmpty() ? "none" : depth > 1 ? "(" + text + ")" : text;

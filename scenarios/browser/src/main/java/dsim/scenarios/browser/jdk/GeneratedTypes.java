@@ -8,10 +8,10 @@ public abstract class GeneratedTypes {
     /** The classes. */
     abstract Class<?>[] types();
 
-    /** Their numbers in the whole table. */
+    /** The numbers of these types in the whole table. */
     abstract int[] numbers();
 
-    /** Their components, or permitted types. */
+    /** For each of these types, its components or its permitted subtypes. */
     abstract String[] descriptions();
 
     /** Calls the accessor with a number. */

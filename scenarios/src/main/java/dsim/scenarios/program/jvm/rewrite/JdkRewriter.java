@@ -76,7 +76,7 @@ public final class JdkRewriter {
         return directory.resolve(module + "-" + Refusals.REWRITTEN_JAR);
     }
 
-    /** A JDK may come without a module, and only Linux has epoll. What is not there needs no rule. */
+    /** A JDK may come without a module, and only Linux has epoll. Code that this JDK lacks needs no rule. */
     private List<String> missing(Collection<String> modules) {
         ImmutableMap<String, Boolean> optional = ImmutableMap.of(
                 "java.awt.",

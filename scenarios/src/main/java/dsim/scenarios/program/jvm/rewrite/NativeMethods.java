@@ -22,7 +22,7 @@ final class NativeMethods {
     private static final Pattern GUARDED =
             Pattern.compile("(java/net|sun/net|jdk/net|sun/nio|java/io|java/lang/Process).*");
 
-    /** Such as {@code java/io/FileDescriptor.close}. */
+    /** The harmless native methods, such as {@code java/io/FileDescriptor.close}. */
     private final Set<String> harmless = new HashSet<>();
 
     NativeMethods() throws IOException {

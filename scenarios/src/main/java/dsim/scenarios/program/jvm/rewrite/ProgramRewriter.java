@@ -27,7 +27,10 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Rewrites the classes of a program and of its libraries: as those of the JDK, and so that loops count and threads can be stopped. */
+/**
+ * Rewrites the classes of a program and of its libraries. They get the same changes as the JDK's classes; in addition, loops are
+ * counted and threads can be stopped.
+ */
 public final class ProgramRewriter {
 
     private final Rules rules;

@@ -18,7 +18,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Replaces the monitors of the JVM by those of the runtime. */
+/** Replaces the JVM's monitors with the runtime's own monitors. */
 final class VirtualMonitors {
 
     private VirtualMonitors() {}
