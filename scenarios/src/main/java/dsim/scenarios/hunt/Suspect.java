@@ -1,6 +1,5 @@
 package dsim.scenarios.hunt;
 
-import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.scenarios.model.ExpectationSpec;
@@ -8,6 +7,7 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.process.ProgramNode;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,11 +21,14 @@ public final class Suspect {
     private Suspect() {}
 
     /**
-     * The node that the first failed check is about; otherwise the first one that runs a program. Empty if no check has
-     * failed, or no node runs a program.
+     * The node that the first failed check is about; otherwise the first program that has rules of {@code watch}, since
+     * checks judge their facts; otherwise the first program. Empty if no check has failed, or no node runs a program.
      */
     public static Optional<String> of(RunResult result) {
-        List<String> programs = Lists.transform(ProgramNode.all(result.scenario()), ProgramNode::name);
+        List<String> programs = ProgramNode.all(result.scenario()).stream()
+                .sorted(Comparator.comparing(node -> node.config().watch().isEmpty()))
+                .map(ProgramNode::name)
+                .toList();
         return FailureStory.firstFailure(result)
                 .flatMap(verdict -> Stream.concat(named(verdict, result), programs.stream())
                         .filter(programs::contains)

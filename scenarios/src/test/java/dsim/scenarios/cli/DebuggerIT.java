@@ -166,6 +166,20 @@ class DebuggerIT {
     }
 
     @Test
+    void isSuggestedForAWatchedNodeIfTheCheckNamesNone() throws IOException {
+        PythonLab.assumePython();
+        PythonLab lab = new PythonLab(directory);
+        lab.write("p.py", "time.sleep(10)");
+        lab.write("s.yaml", """
+                stop: {at: 9s}
+                nodes: {server: {python: p.py}, p: {python: p.py, count: 2, watch: [{line: won, leader: self}]}}
+                expect: [{finally: leader-agreed}]
+                """);
+
+        lab.dsim("run s.yaml").assertSays(1, "--debug p1");
+    }
+
+    @Test
     void refusesWhatCannotBeDebugged() throws IOException {
         PythonLab lab = new PythonLab(directory);
         lab.write("p.py", "");
