@@ -54,7 +54,7 @@ public final class IdleRules {
     /** A warning for each idle rule. Many runs lose no link, so a rule for {@code unlink} gets none. */
     public ImmutableList<String> warnings() {
         return idle.entrySet().stream()
-                .filter(each -> !each.getKey().rule.values().keySet().equals(Set.of(WatchRule.Key.UNLINK)))
+                .filter(each -> !each.getKey().rule.values().keySet().equals(ImmutableSet.of(WatchRule.Key.UNLINK)))
                 .map(each -> "the watch rule '" + each.getKey().rule.pattern() + "' matched no "
                         + each.getKey().noun() + " of group " + each.getKey().group
                         + each.getValue().clause(each.getKey().noun()))

@@ -159,7 +159,7 @@ public record ClassList(
         private static String inLowerCase(String path) {
             List<String> steps = new ArrayList<>();
             for (String step : Splitter.on('.').split(path)) {
-                boolean isName = !steps.isEmpty() && Iterables.getLast(steps).matches("nodes|cells|message-type");
+                boolean isName = !steps.isEmpty() && steps.get(steps.size() - 1).matches("nodes|cells|message-type");
                 steps.add(isName ? step : Ascii.toLowerCase(step));
             }
             return String.join(".", steps);

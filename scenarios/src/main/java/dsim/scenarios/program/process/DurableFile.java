@@ -4,7 +4,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.google.common.collect.Iterables;
 import dsim.random.Rng;
 import dsim.scenarios.program.ProgramObservation.Unsynced;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -96,7 +96,7 @@ final class DurableFile implements DiskEntry {
             return Optional.empty();
         }
         boolean isTorn = kept == Kept.SOME && !changes.isEmpty() && written.size() >= old.size();
-        long from = isTorn ? Iterables.get(changes.keySet(), random.below(changes.size())) : 0;
+        long from = isTorn ? List.copyOf(changes.keySet()).get(random.below(changes.size())) : 0;
         old.writeTo(file, from);
         long bytes = changes.tailMap(from).values().stream()
                 .mapToLong(Integer::longValue)

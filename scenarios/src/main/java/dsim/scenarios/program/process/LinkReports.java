@@ -1,7 +1,6 @@
 package dsim.scenarios.program.process;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Ints;
@@ -106,7 +105,7 @@ final class LinkReports {
 
     /** Reads a host, a port, or both. Java prints a host twice, by name and by address. */
     private static Optional<String> byAddress(Host host, List<String> words) {
-        Integer port = Ints.tryParse(Iterables.getLast(words, ""));
+        Integer port = words.isEmpty() ? null : Ints.tryParse(words.get(words.size() - 1));
         List<Optional<String>> ips = words.subList(0, words.size() - (port == null ? 0 : 1)).stream()
                 .map(host::resolve)
                 .distinct()
@@ -114,8 +113,8 @@ final class LinkReports {
         if (ips.size() > 1) {
             return Optional.empty();
         }
-        return Iterables.getOnlyElement(ips, host.resolve("localhost"))
-                .flatMap(ip -> port == null ? host.nodeAt(ip) : host.nodeAt(ip, port));
+        Optional<String> resolved = ips.isEmpty() ? host.resolve("localhost") : ips.get(0);
+        return resolved.flatMap(ip -> port == null ? host.nodeAt(ip) : host.nodeAt(ip, port));
     }
 
     /** Without a rule for {@code id}, the number in a node's name is its identity within its group. */
