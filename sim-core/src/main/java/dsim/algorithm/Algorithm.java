@@ -86,7 +86,7 @@ public final class Algorithm<C extends Record, M, T> {
             ImmutableList<CheckDefinition<C>> own) {
         CheckDefinition<C> done = new CheckDefinition<>(
                 "requests-done",
-                "there are client requests, and all are done; judges each request, and is never vacuous",
+                "there are client requests, and all are done. The check is never vacuous",
                 (run, shared) -> shared.of(Aggregate.REQUESTS).allDone());
         return ImmutableList.<CheckDefinition<C>>builder().addAll(own).add(done).build();
     }

@@ -72,7 +72,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .revision(3, "a fetch ends when the client first has its block", "fetch.duration")
                 .check(
                         "block-fetched",
-                        "every started client has fetched its block; judges these clients; never vacuous",
+                        "every started client has fetched its block. The check is never vacuous",
                         run -> new Fetches())
                 .metric(FETCHES.metric(
                         "fetch.duration",
@@ -113,15 +113,16 @@ public final class Bitcoin implements AlgorithmProvider {
                 .transport(config -> transport(config.network().network()))
                 .check(
                         "tampered-refused",
-                        "no best chain contains a tampered block; judges each arrival of one; vacuous without any",
+                        "no best chain contains a tampered block. The check is vacuous if no tampered block reached a node",
                         (run, shared) -> tampering(shared.of(SPREAD), false))
                 .check(
                         "tampered-taken",
-                        "some best chain contains a tampered block; judges each arrival of one; never vacuous",
+                        "some best chain contains a tampered block. The check is never vacuous",
                         (run, shared) -> tampering(shared.of(SPREAD), true))
                 .check(
                         "tips-agree",
-                        "a block was accepted, and all best chains end with the same block; judges all running nodes that have links; vacuous with one alone",
+                        "a block was accepted, and all best chains end with the same block."
+                                + " The check is vacuous if fewer than two running nodes have links",
                         (run, shared) -> tipsAgree(shared.of(SPREAD)))
                 .metric(spread("blocks.relayed", "blocks accepted as new tip from another node", BlockSpread::relayed))
                 .metric(spread(

@@ -127,36 +127,40 @@ public final class Chord implements AlgorithmProvider {
                 .requests(NodeRequests::new)
                 .check(
                         "one-ring",
-                        "one cycle; every live member is on it or leads to it; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        "the successors form one cycle, and every live member is on it or leads to it."
+                                + " The check is vacuous if only one node runs, or if a running node has not joined",
                         run -> new RingCheck(RingCheck::oneRing).covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "ring-lost",
-                        "a live member has no live successor; judges the members; vacuous with one alone",
+                        "a live member has no live successor. The check is vacuous with a single member",
                         run -> new RingCheck(RingCheck::ringLost))
                 .check(
                         "separate-rings",
-                        "there are several rings; judges the members; vacuous with one alone",
+                        "there are several rings. The check is vacuous with a single member",
                         run -> new RingCheck(RingCheck::separateRings))
                 .check(
                         "ordered-ring",
-                        "the ring passes all identifiers once; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        "the ring passes all identifiers once."
+                                + " The check is vacuous if only one node runs, or if a running node has not joined",
                         run -> new RingCheck(RingCheck::orderedRing).covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "successors-right",
-                        "each member's successor is the next live member; judges all running nodes; vacuous with one alone, or with one that has not joined",
+                        "each member's successor is the next live member."
+                                + " The check is vacuous if only one node runs, or if a running node has not joined",
                         run -> new RingCheck(RingCheck::successorsRight)
                                 .covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "keys-at-their-owner",
-                        "the owner of each entry holds it; judges the entries; vacuous without one",
+                        "the owner of each entry holds it. The check is vacuous if no entry is stored",
                         run -> RingCheck.ofEntries())
                 .check(
                         "stable-base",
-                        "r + 1 members have never left, as the corrected protocol requires; judges the first members; vacuous if there never were r + 1",
+                        "r + 1 members have never left, as the corrected protocol requires."
+                                + " The check is vacuous if there never were r + 1 members",
                         run -> new StableBase(run.config().successors()))
                 .check(
                         "lookups-right",
-                        "every lookup found the owner; judges the finished lookups; vacuous without one",
+                        "every lookup found the owner. The check is vacuous if no lookup has finished",
                         run -> new LookupStatistics())
                 .history(Linearizable.Model.MAP)
                 .answer(Chord::answer)

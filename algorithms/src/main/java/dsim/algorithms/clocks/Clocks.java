@@ -53,7 +53,8 @@ public final class Clocks implements AlgorithmProvider {
                 .with(algorithm -> estimated(algorithm, CristianClient.Config::maxDrift))
                 .check(
                         "clocks-within-bound",
-                        "each clock is as close to its server's as bound and drift allow; judges all running clients; vacuous if one has no correction",
+                        "each clock is as close to its server's as bound and drift allow."
+                                + " The check is vacuous if a running client has not corrected its clock",
                         run -> ClockChecks.withinBound(run.nodes(), run.config().maxDrift()))
                 .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration.SENTENCES)
@@ -78,7 +79,7 @@ public final class Clocks implements AlgorithmProvider {
                 .role("master", "the node that polls the others", Masters::new)
                 .check(
                         "one-master",
-                        "one live node polls the others; judges the masters; never vacuous",
+                        "one live node polls the others. The check is never vacuous",
                         run -> new Masters())
                 .narrator(ClockNarration.SENTENCES)
                 .live(
@@ -154,7 +155,8 @@ public final class Clocks implements AlgorithmProvider {
                 .revision(3, "the error is that of the estimates that were used", "clock.error")
                 .check(
                         "within-bound",
-                        "no estimate of another clock has a larger error than its bound; judges the estimates; vacuous without one",
+                        "no estimate of another clock has a larger error than its bound."
+                                + " The check is vacuous if no estimate was made",
                         run -> new EstimateErrors(maxDrift.applyAsDouble(run.config())))
                 .metric(CLOCKS.metric(
                         "clock.bound",

@@ -37,24 +37,27 @@ public final class ElectionDescription {
                 .role("leader", "a live node that considers itself the leader", LEADERSHIP)
                 .check(
                         "at-most-one-leader",
-                        "never two live leaders for longer than a handover takes; judges each takeover; vacuous without a leader or a second member",
+                        "two live nodes never lead together for longer than a handover takes."
+                                + " The check is vacuous if no node has led, or if there is only one member",
                         (run, shared) -> new AtMostOneLeader(shared.of(LEADERSHIP), longest(run, handoverWithin)))
                 .check(
                         "leader-agreed",
-                        "one node leads and all live nodes know it; judges all running nodes; vacuous with one alone that did not have to take over, or with one that has not joined",
+                        "one node leads and all live nodes know it."
+                                + " The check is vacuous if a running node has not joined, or if only one node runs and it did not have to take over",
                         (run, shared) -> ElectionChecks.leaderAgreed(shared.of(LEADERSHIP))
                                 .covering(run.nodes(), ElectionObservation.Joined.class::isInstance))
                 .check(
                         "lower-never-leads",
-                        "no node follows a node that it wins against; judges the followers; vacuous without one",
+                        "no node follows a leader that it would beat in an election."
+                                + " The check is vacuous if no node follows a leader",
                         run -> ElectionChecks.lowerNeverLeads())
                 .check(
                         "election-restarted",
-                        "an election timed out and was repeated; judges all restarts; never vacuous",
+                        "an election timed out and was repeated. The check is never vacuous",
                         run -> ElectionChecks.electionRestarted())
                 .check(
                         "two-leaders",
-                        "two live nodes lead at once; judges the running members; never vacuous",
+                        "two live nodes lead at once. The check is never vacuous",
                         (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)))
                 .appearances(run -> new ElectionAppearances())
                 .report("elections", run -> new ElectionTable(counted))

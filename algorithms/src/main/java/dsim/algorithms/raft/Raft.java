@@ -74,15 +74,16 @@ public final class Raft implements AlgorithmProvider {
                 .timeout("raft.leaderless", config -> config.electionTimeout().high())
                 .check(
                         "has-leader",
-                        "the leader of the highest term is running; judges that leader; never vacuous",
+                        "the leader of the highest term is running. The check is never vacuous",
                         (run, shared) -> shared.of(LEADER).exists())
                 .check(
                         "one-leader-per-term",
-                        "no two nodes lead in the same term; judges the terms with a leader; vacuous without one",
+                        "no two nodes lead in the same term. The check is vacuous if no term had a leader",
                         run -> RaftChecks.oneLeaderPerTerm())
                 .check(
                         "logs-agree",
-                        "no two nodes commit different entries at the same index; judges the entries that two nodes have committed; vacuous without one",
+                        "no two nodes commit different entries at the same index."
+                                + " The check is vacuous unless two nodes have committed an entry",
                         run -> RaftChecks.logsAgree())
                 .appearances(RaftAppearances::new)
                 .narrator(new Sentences()

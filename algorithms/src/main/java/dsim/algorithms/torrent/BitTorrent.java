@@ -111,7 +111,8 @@ public final class BitTorrent implements AlgorithmProvider {
                         Downloads::seeding))
                 .check(
                         "no-piece-lost",
-                        "every piece is stored by a peer that is present; judges all pieces; vacuous until a peer with the file has joined",
+                        "every piece is stored by a peer that is present."
+                                + " The check is vacuous until a peer with the file has joined",
                         run -> new NoPieceLost(Distribution.ofSwarm(run)))
                 .observedTheory((run, shared) -> SwarmTheory.ofSwarm(run, shared.of(DOWNLOADS)))
                 .build();
@@ -143,12 +144,13 @@ public final class BitTorrent implements AlgorithmProvider {
         algorithm
                 .check(
                         nodes + "-complete",
-                        "all " + nodes + " have received the file; judges all that need it; vacuous without one",
+                        "all " + nodes + " have received the file. The check is vacuous if no node needs the file",
                         run -> distribution.apply(run).isComplete())
                 .check(
                         nodes + "-within-bandwidth",
                         "none of the " + nodes
-                                + " has the file earlier than the bandwidths allow; judges the finished downloads; vacuous without one",
+                                + " has the file earlier than the bandwidths allow."
+                                + " The check is vacuous if no download has finished",
                         run -> new LowerBound(distribution.apply(run)))
                 .metric(DOWNLOADS.metric(
                         "distribution.time",

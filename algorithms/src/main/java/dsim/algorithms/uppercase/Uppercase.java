@@ -87,7 +87,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .report("clients", ClientOutcomes::new)
                 .check(
                         "answered",
-                        "every client has an answer; judges the clients that have asked; never vacuous",
+                        "every client that has asked has received an answer. The check is never vacuous",
                         run -> new Answers())
                 .narrator(SENTENCES)
                 .live(

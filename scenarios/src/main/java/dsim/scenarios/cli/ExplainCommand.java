@@ -159,6 +159,9 @@ final class ExplainCommand implements Callable<Integer> {
                 .forEach(page::line);
         page.paragraph("meaning", word.doc());
         page.paragraph("example", word.example());
+        if (word.sort() == HelpIndex.Sort.CHECK && !word.name().equals("checker")) {
+            page.paragraph("when", "'finally' tests the end of the run. See also: always, eventually, sometimes, never");
+        }
         if (word.sort() == Sort.ALGORITHM) {
             explainOwn(page, "parameter", Sort.PARAMETER);
             explainOwn(page, "action", Sort.ACTION);

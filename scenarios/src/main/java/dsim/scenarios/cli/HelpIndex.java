@@ -76,8 +76,7 @@ final class HelpIndex {
         words.add(new Word(Sort.CHECK, "checker", of, Checker.DOC, "expect: [{finally: {checker: check.py}}]"));
         python.checks().stream()
                 .filter(check -> words.stream().noneMatch(word -> word.name().equals(check.name())))
-                .forEach(check -> words.add(new Word(
-                        Sort.CHECK, check.name(), of, check.doc(), "expect: [{finally: " + check.name() + "}]")));
+                .forEach(check -> add(check, of));
         for (Parameter<?> key : ProgramFormat.KEYS.all()) {
             key.byDefault()
                     .ifPresent(value -> words.add(new Word(
@@ -124,7 +123,7 @@ final class HelpIndex {
     }
 
     private void add(CheckDefinition<?> check, ImmutableList<String> of) {
-        words.add(new Word(Sort.CHECK, check.name(), of, check.doc(), "expect: [{always: " + check.name() + "}]"));
+        words.add(new Word(Sort.CHECK, check.name(), of, check.doc(), "expect: [{finally: " + check.name() + "}]"));
     }
 
     private void add(MetricDefinition measure, ImmutableList<String> of) {

@@ -29,7 +29,8 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     public static final String DOC =
             "a program has printed a matching line; 'each' demands it of a whole group, 'times' "
-                    + "several times, and 'never-prints' is the opposite; judges all lines of these nodes; only 'never-prints' is vacuous without one";
+                    + "several times, and 'never-prints' is the opposite."
+                    + " Only 'never-prints' can be vacuous, which happens if the nodes print nothing";
 
     private static final int NEAREST = 3;
 

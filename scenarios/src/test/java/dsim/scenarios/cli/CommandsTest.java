@@ -102,12 +102,10 @@ class CommandsTest {
 
     @Test
     void explainTermsWithAnExample() {
-        assertEquals("""
-                leader-agreed is a check of bully, ring, chang-roberts, gcd-bully.
-                  meaning   one node leads and all live nodes know it; judges all running nodes; vacuous with one
-                            alone, or with one that has not joined
-                  example   expect: [{always: leader-agreed}]
-                """, shell.run("explain", "leader-agreed").out());
+        String example = "expect: [{finally: leader-agreed}]";
+
+        shell.run("explain", "leader-agreed").assertSays(ExitCode.OK, "bully, ring, chang-roberts, gcd-bully", example);
+        shell.run("run", "bully-leader-crash", "--set", example.replaceFirst(": ", "=")).assertSays(ExitCode.OK);
     }
 
     @Test

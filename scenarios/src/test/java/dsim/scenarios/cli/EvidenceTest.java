@@ -128,7 +128,7 @@ class EvidenceTest {
 
         List<String> silent = algorithms.stream()
                 .flatMap(algorithm -> algorithm.checks().stream())
-                .filter(check -> !check.doc().matches(".*; judges .*vacuous.*"))
+                .filter(check -> !check.doc().matches(".*The check is .*vacuous.*"))
                 .map(CheckDefinition::name)
                 .toList();
 

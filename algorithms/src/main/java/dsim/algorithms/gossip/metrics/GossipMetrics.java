@@ -23,19 +23,22 @@ public final class GossipMetrics {
     public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks() {
         return peer -> peer.check(
                         "no-duplicate-delivery",
-                        "no peer accepts a message twice, or its own; judges the deliveries; vacuous without one",
+                        "no peer accepts a message twice, or its own. The check is vacuous if no message was delivered",
                         run -> GossipChecks.noDuplicateDelivery())
                 .check(
                         "everyone-heard",
-                        "every message has reached all peers that had joined and are still up; judges the deliveries; vacuous without one, or if a running peer has not joined",
+                        "every message has reached all peers that had joined and are still up."
+                                + " The check is vacuous if no message was delivered, or if a running peer has not joined",
                         run -> GossipChecks.everyoneHeard().covering(run.nodes(), Joined.class::isInstance))
                 .check(
                         "dead-reported",
-                        "every peer that is down was removed from the list of a seed; judges the crashes of peers with a live neighbour; vacuous until a seed has removed one",
+                        "every peer that is down was removed from the list of a seed."
+                                + " The check is vacuous until a seed has removed a peer."
+                                + " It covers only peers that had a live neighbour",
                         run -> new GossipChecks.DeadReported())
                 .check(
                         "no-false-deaths",
-                        "no live peer is declared dead; judges the peers with neighbours; vacuous without one",
+                        "no live peer is declared dead. The check is vacuous if no peer has a neighbour",
                         run -> GossipChecks.noFalseDeaths())
                 .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
                 .metric(DELIVERIES.metric(
@@ -68,7 +71,8 @@ public final class GossipMetrics {
     public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofLinks() {
         return peer -> peer.check(
                         "seeds-know",
-                        "the seeds list the correct degree of every live peer; judges the lists of the running seeds; vacuous if a running peer is in none",
+                        "the seeds list the correct degree of every live peer."
+                                + " The check is vacuous if a running peer is missing from the lists of all running seeds",
                         run -> new GossipChecks.SeedsKnow().covering(run.nodes(), Joined.class::isInstance))
                 .metric(SEED_LISTS.metric(
                         "seeds.wrong-degrees",
