@@ -1,6 +1,7 @@
 package dsim.algorithms.arbitrage;
 
 import dsim.algorithm.Param;
+import dsim.network.Units;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -47,7 +48,8 @@ public record QuoteRules(
 
     public QuoteRules {
         if (maxAge.toNanos() % 1000 != 0) {
-            throw new IllegalArgumentException("max-age must be a whole number of microseconds, not " + maxAge);
+            throw new IllegalArgumentException(
+                    "max-age must be a whole number of microseconds, not " + Units.duration(maxAge.toNanos()));
         }
     }
 

@@ -137,4 +137,15 @@ class GossipLiveIT {
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertTrue(said.complaints().contains(error), said.err());
     }
+
+    @Test
+    void namesOnlyTheConflictingTimesAsTheUserWritesThem() throws IOException {
+        Files.writeString(directory.resolve("seeds.txt"), "127.0.0.1:5001\n");
+
+        Shell.Said said = run("live", "gossip-peer", "--seeds", "seeds.txt", "--answer-within", "5min");
+
+        assertEquals(ExitCode.USAGE, said.exitCode());
+        assertTrue(said.complaints().contains("dsim: liveness-every (13s)"), said.err());
+        assertTrue(said.complaints().contains("answer-within (5min)"), said.err());
+    }
 }

@@ -2,6 +2,7 @@ package dsim.algorithms.gossip.protocol;
 
 import com.google.common.collect.Comparators;
 import dsim.algorithm.Param;
+import dsim.network.Units;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,8 +31,9 @@ public record FailureDetection(
     public FailureDetection {
         livenessEvery.ifPresent(every -> {
             if (every.compareTo(answerWithin) <= 0) {
-                throw new IllegalArgumentException(
-                        "liveness-every (" + every + ") must be longer than answer-within (" + answerWithin + ")");
+                throw new IllegalArgumentException("liveness-every (" + Units.duration(every.toNanos())
+                        + ") must be longer than answer-within (" + Units.duration(answerWithin.toNanos())
+                        + "). Raise liveness-every or set it to 'never', or lower answer-within");
             }
         });
     }
