@@ -12,7 +12,7 @@ public record QuoteRules(
 
         @Param(
                 value =
-                        "minimum logarithm of a cycle's profit factor; rounding: what the rounding of its prices explains",
+                        "smallest profit to report, as the logarithm of its factor; 'rounding' ignores profits from rounded prices",
                 min = "0",
                 absent = "rounding")
         Optional<Double> tolerance,

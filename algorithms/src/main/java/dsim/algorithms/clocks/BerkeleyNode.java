@@ -53,7 +53,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
             Duration every,
 
             @Param(
-                    value = "largest distance of clocks that are averaged",
+                    value = "largest difference between clocks that are included in the average",
                     byDefault = "1min",
                     min = "1ns",
                     shared = true)

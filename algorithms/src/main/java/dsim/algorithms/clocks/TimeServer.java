@@ -32,7 +32,7 @@ public final class TimeServer implements Actor<CristianMessage, TimeServer.Timer
             Duration offset,
 
             @Param(
-                    value = "epoch: any text is a request, and so is silence for this long",
+                    value = "in the dialect epoch, answers any text, and also a client that stays silent for this long",
                     absent = "never",
                     min = "1ms")
             Optional<Duration> unaskedAfter,

@@ -17,12 +17,12 @@ public record DialectOverrides(
 
         @Param(value = "verb of a probe", hidden = true) Optional<Verb> probeVerb,
 
-        @Param(value = "shape of an election", hidden = true)
+        @Param(value = "format of an election message", hidden = true)
         Optional<Asking> asking,
 
-        @Param(value = "shape of an answer", hidden = true) Optional<Answering> answering,
+        @Param(value = "format of an answer", hidden = true) Optional<Answering> answering,
 
-        @Param(value = "shape of an announcement", hidden = true)
+        @Param(value = "format of a leader's announcement", hidden = true)
         Optional<Announcing> announcing) {
 
     static final DialectOverrides NONE = new DialectOverrides(

@@ -38,7 +38,7 @@ public final class GcdServer implements Actor<GroupMessage, Void> {
     private static final ProcessId FIRST_LISTED = new ProcessId(365, 9_000_001);
 
     public record Config(
-            @Param(value = "whose requests are answered", byDefault = "both")
+            @Param(value = "the course's lab whose requests the daemon answers", byDefault = "both")
             Lab lab,
 
             @Param(value = "hosts on which members may listen", byDefault = "any")

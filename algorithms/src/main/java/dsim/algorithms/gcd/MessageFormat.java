@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Verbs and shapes of the messages that a node sends. It understands the messages of all dialects. */
 public record MessageFormat(
-        @Param(value = "fall quarter whose verbs and message shapes are used", byDefault = "f22")
+        @Param(value = "version of the course's protocol, named after the fall quarter that used it", byDefault = "f22")
         Dialect dialect,
 
         @Param(value = "pickle protocol of sent messages", byDefault = "4", min = "2", max = "5")

@@ -23,7 +23,7 @@ public record FeedConfig(
                 unit = RATIO)
         double arbitrage,
 
-        @Param(value = "steps of a planted cycle", byDefault = "either")
+        @Param(value = "number of exchanges in a profitable cycle that the feed plants", byDefault = "either")
         Cycle cycle,
 
         @Param(
@@ -35,7 +35,7 @@ public record FeedConfig(
         @Param(value = "probability that a reference quote is left out", byDefault = "5%", unit = RATIO)
         double gap,
 
-        @Param(value = "rows time,base,quote,price to publish instead, once", absent = "never", file = true)
+        @Param(value = "table with the columns time,base,quote,price, which is published once instead of random prices", absent = "never", file = true)
         Optional<QuoteScript> script,
 
         @Param(value = "whether a request can name another host as subscriber", byDefault = "false")

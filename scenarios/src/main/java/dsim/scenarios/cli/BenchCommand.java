@@ -56,7 +56,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "N",
             split = ",",
             splitSynopsisLabel = ",",
-            description = "Numbers of nodes (default: those of the workload).")
+            description = "Numbers of nodes (default: each workload has its own sizes).")
     private List<Integer> sizes = new ArrayList<>();
 
     @Option(

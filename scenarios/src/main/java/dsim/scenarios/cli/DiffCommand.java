@@ -67,7 +67,7 @@ final class DiffCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..2",
             paramLabel = "RUN",
-            description = "Two records, recordings of live runs or scenarios; or a scenario with --change.")
+            description = "Two runs, each a record, a recording or a scenario. With --change, one scenario is enough.")
     private List<String> names = new ArrayList<>();
 
     @Mixin

@@ -72,7 +72,7 @@ final class GradeCommand implements Callable<Integer> {
             index = "1..*",
             arity = "1..*",
             paramLabel = "FOLDER",
-            description = "The programs of one student, or one folder with the folders of all.")
+            description = "A folder for each student, or one folder that contains the folders of all students.")
     private List<Path> folders = new ArrayList<>();
 
     @Mixin
@@ -87,7 +87,7 @@ final class GradeCommand implements Callable<Integer> {
     @Option(
             names = "--class",
             paramLabel = "FILE",
-            description = "A table that gives students other values: kim,PATH=VALUE.")
+            description = "The class list, as CSV. A row such as kim,stop.at=60s changes the scenario for one student.")
     private Optional<String> classList = Optional.empty();
 
     @Mixin

@@ -35,7 +35,7 @@ final class PlaygroundCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Option(names = "--html", paramLabel = "FILE", required = true, description = "The page.")
+    @Option(names = "--html", paramLabel = "FILE", required = true, description = "The HTML file to write.")
     private Path html = Path.of("");
 
     PlaygroundCommand(Console console) {

@@ -49,13 +49,13 @@ final class PowerLawCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "A list or table of numbers from 0 up, or a graph, also as .gz; - for standard input.")
+            description = "A list or table of non-negative numbers, or a graph. It may be gzipped; - reads standard input.")
     private String file = "";
 
     @Option(names = "--discrete", description = "Treats data as discrete (default if all are integers).")
     private boolean discrete;
 
-    @Option(names = "--continuous", description = "Treats data as continuous (default if one has a fraction).")
+    @Option(names = "--continuous", description = "Treats data as continuous (default if any value is not an integer).")
     private boolean continuous;
 
     @Mixin
@@ -68,7 +68,7 @@ final class PowerLawCommand implements Callable<Integer> {
             names = "--bootstrap",
             paramLabel = "N",
             description =
-                    "Samples of the test; 0 for no test (default: 1000, or at least 100 for many distinct values).")
+                    "Number of artificial samples for the test; 0 skips the test" + " (default: 1000, or as few as 100 if there are many distinct values).")
     private Optional<Integer> samples = Optional.empty();
 
     @Mixin

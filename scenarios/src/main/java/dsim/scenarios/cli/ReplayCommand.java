@@ -70,7 +70,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--seeds-from",
             paramLabel = "FILE",
-            description = "With --against: the list of students. Finds foreign seeds and missing records.")
+            description = "The list of students for --against. Finds missing records, and seeds that are not in the list.")
     private Optional<String> seedsFrom = Optional.empty();
 
     @Option(

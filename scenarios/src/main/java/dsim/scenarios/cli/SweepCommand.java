@@ -59,7 +59,7 @@ import picocli.CommandLine.Option;
 /** {@code sweep}: runs a scenario with many seeds at every point of a grid. */
 @Command(
         name = "sweep",
-        description = "Reports means over many seeds, at each point of a grid.",
+        description = "Reports means over many seeds, and can vary settings.",
         mixinStandardHelpOptions = true)
 final class SweepCommand implements Callable<Integer> {
 

@@ -59,7 +59,7 @@ final class NetworkFormat {
     private static final Parameter<Optional<String>> FILE =
             Parameter.of("file", ValueTypes.maybe(ValueTypes.TEXT), "file with a measured latency in each line");
     private static final Parameter<Optional<String>> COLUMN =
-            Parameter.of("column", ValueTypes.maybe(ValueTypes.TEXT), "its column, by name or number from 1");
+            Parameter.of("column", ValueTypes.maybe(ValueTypes.TEXT), "the column of the file that contains the latencies, by its name or number (from 1)");
 
     private static final ValueType<Latency> DISTRIBUTION = new VariantType<>(
             "a latency such as 5ms..20ms",
@@ -154,12 +154,12 @@ final class NetworkFormat {
             new Parameters(ROUTE.parameters()).and(ImmutableList.of(PRESET)).and(CHANGES), NetworkFormat::rule);
 
     private static final Parameter<ImmutableList<LinkRule>> LINKS = Parameter.of(
-            "links", ValueTypes.list(RULE), "[]", "links with other values; later entries take precedence");
+            "links", ValueTypes.list(RULE), "[]", "exceptions for certain links; if several entries match a link, the later entry wins");
     private static final Parameter<Encoding> CODEC = Parameter.of(
             "codec",
             ValueTypes.oneOf(ImmutableMap.of("objects", Encoding.WHERE_TRANSPORTS_DIFFER, "always", Encoding.ALWAYS)),
             "objects",
-            "always: encode every message, as on a real network");
+            "whether messages are passed as objects, or always encoded to bytes as on a real network");
     private static final Parameter<TcpModel> TCP = Parameter.of(
             "tcp",
             ValueTypes.oneOf(TcpModel.class),
@@ -169,12 +169,12 @@ final class NetworkFormat {
             "latency-per",
             ValueTypes.oneOf(ImmutableMap.of("message", false, "pair", true)),
             "message",
-            "pair: draw one latency for each pair of nodes");
+            "whether each message draws its own latency, or each pair of nodes draws one latency and keeps it");
 
     private static final Parameter<Optional<Duration>> TCP_TIMEOUT = Parameter.of(
             "tcp-timeout",
             ValueTypes.maybe(ValueTypes.atMost(ValueTypes.atLeast(ValueTypes.DURATION, "1ms"), "1000h")),
-            "when a connection gives up (default: 127s to connect, then 924s)");
+            "a connection gives up if nothing gets through for this long (default: 127s to connect, then 924s)");
 
     private static final String NAME = "a preset such as wan, or a mapping such as {latency: 5ms}";
 

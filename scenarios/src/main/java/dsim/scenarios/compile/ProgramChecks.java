@@ -46,11 +46,11 @@ final class ProgramChecks {
     private static final Parameter<Optional<String>> CHECKER = Parameter.of(
             ProgramPaths.CHECKER,
             ValueTypes.maybe(ValueTypes.TEXT),
-            "Python file with a function check(run), from the scenario file");
+            "a Python file with a function check(run); its path is relative to the scenario file");
     private static final Parameter<Optional<Tree>> CELLS = Parameter.of(
             ProgramPaths.CELLS,
             ValueTypes.maybe(new OpenType("object")),
-            "texts by name for the checker; 'grade' adds those of the class list");
+            "named strings that the checker finds in run.cells; 'grade' adds the student's cells of the class list");
 
     static final ValueType<Check<?>> OF_LINES = RecordType.checked(
             "a condition such as {prints: Victory}",

@@ -23,7 +23,7 @@ public record Submission(
         @Param("versions of the block to submit: the original or tampered ones")
         Optional<ImmutableList<Step>> show,
 
-        @Param("node that receives them; default: the sender of the block")
+        @Param("node to which the blocks are submitted; default: the node that sent the original")
         Optional<Address> showTo,
 
         @Param(

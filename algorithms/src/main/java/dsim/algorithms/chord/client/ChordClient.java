@@ -49,7 +49,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
             @Param(value = "a node of the ring", byDefault = "n1", position = 1)
             Address node,
 
-            @Param(value = "the key: first and fourth column", position = 2, label = "KEY")
+            @Param(value = "key of a row, which consists of its first and its fourth cell", position = 2, label = "KEY")
             String key,
 
             @Param(value = "remove the value", byDefault = "false")

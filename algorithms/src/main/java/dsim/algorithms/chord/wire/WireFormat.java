@@ -14,18 +14,18 @@ import java.util.OptionalInt;
 
 /** How nodes and clients of a ring identify each other and exchange messages. */
 public record WireFormat(
-        @Param(value = "wire format: that of published nodes of a fall quarter, or of dsim", byDefault = "dsim")
+        @Param(value = "message format, either dsim's own or the format that the course used in a fall quarter", byDefault = "dsim")
         Dialect dialect,
 
         @Param(
-                value = "bits of an identifier; dsim has 160",
+                value = "number of bits in an identifier; dsim's own dialect uses 160",
                 absent = "as-the-dialect",
                 min = "3",
                 max = "160",
                 shared = true)
         OptionalInt bits,
 
-        @Param(value = "ports of the ring's nodes, where messages name only identifiers", absent = "as-the-dialect")
+        @Param(value = "ports of the ring's nodes, for a dialect whose messages contain no addresses", absent = "as-the-dialect")
         Optional<ImmutableList<Integer>> ports,
 
         @Param(value = "transport of the messages", byDefault = "datagram", shared = true)

@@ -8,7 +8,7 @@ public record GossipWorkload(
         @Param(value = "messages that a peer originates", byDefault = "10", min = "0", max = "1000000")
         int messages,
 
-        @Param(value = "interval between these messages", byDefault = "5s", min = "1ns")
+        @Param(value = "interval between the messages that a peer originates", byDefault = "5s", min = "1ns")
         Duration gossipEvery,
 
         @Param(value = "delay from joining to the first message", byDefault = "0s")

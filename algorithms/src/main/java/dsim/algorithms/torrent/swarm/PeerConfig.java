@@ -9,10 +9,10 @@ import java.util.Optional;
 public record PeerConfig(
         @Param(value = "the tracker", byDefault = "tracker") Address tracker,
 
-        @Param(value = "peers that may download, besides the optimistic one", byDefault = "4", min = "1", max = "1000")
+        @Param(value = "number of peers that may download at once, not counting the optimistically unchoked peer", byDefault = "4", min = "1", max = "1000")
         int slots,
 
-        @Param(value = "interval between choices of these peers", byDefault = "10s", min = "1ms")
+        @Param(value = "how often a peer chooses who may download from it", byDefault = "10s", min = "1ms")
         Duration rechokeEvery,
 
         @Param(value = "which piece to request: rarest, random or in-order", byDefault = "rarest")
@@ -31,13 +31,13 @@ public record PeerConfig(
         @Param(value = "how long a complete peer stays", absent = "forever")
         Optional<Duration> stay,
 
-        @Param(value = "joins at a random time within this (Poisson arrivals)", byDefault = "0s")
+        @Param(value = "each peer joins at a random time within this period (Poisson arrivals)", byDefault = "0s")
         Duration joinWithin,
 
         @Param(value = "requests the last blocks from several peers", byDefault = "true")
         boolean endGame,
 
-        @Param(value = "no slot for peers that send nothing for this long", byDefault = "1min", absent = "never")
+        @Param(value = "a peer that sends nothing for this long gets no upload slot", byDefault = "1min", absent = "never")
         Optional<Duration> snubbedAfter,
 
         @Param(value = "largest number of connections", byDefault = "50", min = "1", max = "10000")
@@ -50,7 +50,7 @@ public record PeerConfig(
         int pipeline,
 
         @Param(
-                value = "who hears of a new piece; lacking: the others get a second bitfield at the end",
+                value = "which peers are told of a new piece; with 'lacking', peers that have it only get a bitfield at the end",
                 byDefault = "lacking")
         HaveTo haveTo) {
 

@@ -8,5 +8,5 @@ public record TrackerConfig(
         @Param(value = "interval between the announcements of a peer", byDefault = "10s", min = "1s")
         Duration announceEvery,
 
-        @Param(value = "lists a silent peer for this long, and at least three intervals", byDefault = "0s")
+        @Param(value = "how long the tracker lists a silent peer; at least three times 'announce-every'", byDefault = "0s")
         Duration keepFor) {}

@@ -28,7 +28,8 @@ public final class DebugOption {
     @Option(
             names = "--debug",
             paramLabel = "NODE[:PORT]",
-            description = "Debugs a program: Python in pdb, Java at 127.0.0.1:" + PORT + ". Virtual time waits.")
+            description = "Stops this node in a debugger, while virtual time stands still. Python starts pdb,"
+                    + " and Java waits for a debugger at 127.0.0.1:" + PORT + ".")
     private Optional<String> given = Optional.empty();
 
     /**

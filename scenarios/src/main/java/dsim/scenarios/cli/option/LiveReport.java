@@ -15,7 +15,7 @@ public final class LiveReport {
 
     @Option(
             names = "--live",
-            description = "The HTML report can change the scenario and run it again, in a browser without Java.")
+            description = "Puts the simulator into the HTML report, so that its reader can change the run in a browser.")
     private boolean isLive;
 
     /** Whether it is given. */
