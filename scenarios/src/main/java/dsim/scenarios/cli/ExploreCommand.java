@@ -146,7 +146,7 @@ final class ExploreCommand implements Callable<Integer> {
                 all,
                 () -> interruption.isWanted() || console.clock().read() - begun > limitNanos);
         try (StatusLine line = new StatusLine(console, Duration.ofMillis(console.isWatched() ? 250 : 5000))) {
-            return search.run(most, jobs.count(scenario.hasPrograms()), level -> {
+            return search.run(most, jobs.count(scenario), level -> {
                 if (line.isDue()) {
                     line.showOrReport("bound " + level.deviations() + " of " + most + ": "
                             + Numbers.counted(level.runs(), "run") + " after "

@@ -152,7 +152,7 @@ final class GradeCommand implements Callable<Integer> {
                     .filter(mark -> !interruption.isWanted());
             ImmutableSet<Variation> fair =
                     ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
-            List<Mark> marks = forEach(
+            List<Mark> marks = forEach(jobs.count(scenario),
                     students,
                     progress,
                     interruption,
@@ -172,7 +172,7 @@ final class GradeCommand implements Callable<Integer> {
             Map<String, String> links = new HashMap<>();
             files.page().ifPresent(page -> {
                 StudentPages pages = new StudentPages(console, page, report, grading, interruption);
-                for (StudentPages.Page each : forEach(
+                for (StudentPages.Page each : forEach(jobs.count(scenario),
                         marks,
                         new Percent(console, "pages", marks.size()),
                         interruption,
@@ -205,13 +205,13 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     /** The results in the order of the tasks. */
-    private <T, R> List<R> forEach(
+    private static <T, R> List<R> forEach(int threads,
             List<T> tasks, Percent progress, Interruption interruption, Function<T, Optional<R>> work) {
         SortedMap<Integer, R> results = new TreeMap<>();
         Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
         try (progress) {
             WorkerPool.<Integer, Optional<R>>work(
-                    jobs.count(true),
+                    threads,
                     () -> next.hasNext() && !interruption.isWanted() ? Optional.of(next.next()) : Optional.empty(),
                     index -> work.apply(tasks.get(index)),
                     (index, result) -> {

@@ -46,7 +46,7 @@ public final class ExecutorOptions {
      */
     public RunExecutor open(Console console, Scenario scenario, Interruption interruption) {
         if (cluster.isEmpty()) {
-            return new LocalExecutor(jobs.count(scenario.hasPrograms()), interruption);
+            return new LocalExecutor(jobs.count(scenario), interruption);
         }
         Cluster connected = new SparkConnection(console, cluster.get()).open();
         interruption.stops(connected::close);

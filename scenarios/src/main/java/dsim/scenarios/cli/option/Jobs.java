@@ -1,6 +1,9 @@
 package dsim.scenarios.cli.option;
 
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Language;
+import dsim.scenarios.program.ProgramSettings;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -12,7 +15,7 @@ public final class Jobs {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Number of parallel jobs (default: CPU count; twice that for programs).")
+            description = "Number of parallel jobs (default: CPU count; twice that for Python programs).")
     private Optional<Integer> asked = Optional.empty();
 
     /**
@@ -21,19 +24,25 @@ public final class Jobs {
      * @throws UsageException if it is invalid
      */
     public int count() {
-        return count(false);
+        return count(1);
     }
 
     /**
-     * The number of parallel runs of a scenario. A run of programs often waits for one of their processes, so a processor has
-     * room for two.
+     * The number of parallel runs of a scenario. A run of Python programs often waits for one of their processes, so a processor
+     * has room for two runs. JVMs compile in the background, and keep the processors busy without that.
      *
      * @throws UsageException if it is invalid
      */
-    public int count(boolean hasPrograms) {
+    public int count(Scenario scenario) {
+        boolean hasJvms = scenario.groups().stream()
+                .anyMatch(group -> group.program().config() instanceof ProgramSettings program && program.language() == Language.JAVA);
+        return count(scenario.hasPrograms() && !hasJvms ? 2 : 1);
+    }
+
+    private int count(int perProcessor) {
         asked.filter(jobs -> jobs < 1 || jobs > MOST).ifPresent(jobs -> {
             throw new UsageException("--jobs " + jobs + ": 1 to " + MOST);
         });
-        return asked.orElseGet(() -> Runtime.getRuntime().availableProcessors() * (hasPrograms ? 2 : 1));
+        return asked.orElseGet(() -> Runtime.getRuntime().availableProcessors() * perProcessor);
     }
 }
