@@ -106,6 +106,7 @@ class CommandsTest {
 
         shell.run("explain", "leader-agreed").assertSays(ExitCode.OK, "bully, ring, chang-roberts, gcd-bully", example);
         shell.run("run", "bully-leader-crash", "--set", example.replaceFirst(": ", "=")).assertSays(ExitCode.OK);
+        shell.run("explain", "at-most-one-leader").assertSays(ExitCode.OK, "expect: [{always: at-most-one-leader}]");
     }
 
     @Test
