@@ -36,7 +36,7 @@ final class ClaimSentences {
     private static String evidence(ExpectationSpec claim, Verdict verdict) {
         boolean isSafety = claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History;
         return isSafety && verdict.judged().isPresent() && !claim.says().contains("{value}")
-                ? " (" + RunReport.explanation(verdict) + ".)"
+                ? " Evidence: " + RunReport.explanation(verdict) + "."
                 : "";
     }
 
