@@ -8,6 +8,8 @@ import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScenarioRunTest {
@@ -143,5 +145,23 @@ class ScenarioRunTest {
                 """);
 
         assertEquals(Status.PASS, result.outcome(), result.verdicts().toString());
+    }
+
+    @Test
+    void limitsASlowedLatencyToOneHour() {
+        Scenario scenario = Scenario.parse("""
+                stop: {at: 61min}
+                nodes: {p: {run: bully, count: 2, start: {at: 1s}}}
+                faults: [{at: 0s, slow: {between: [p, p], by: 2h}}]
+                """);
+        List<Long> arrivals = new ArrayList<>();
+
+        ScenarioRun.of(scenario, event -> {
+            if (event.kind() == TraceEvent.Kind.DELIVER) {
+                arrivals.add(event.timeNanos());
+            }
+        });
+
+        assertEquals(3_601_000_000_000L, arrivals.get(0));
     }
 }
