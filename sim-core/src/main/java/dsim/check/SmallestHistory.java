@@ -50,7 +50,10 @@ final class SmallestHistory {
      */
     private static ImmutableList<Call> without(ImmutableList<Call> calls, int from, int to) {
         Set<Call> part = new HashSet<>(calls.subList(from, to));
-        calls.stream().filter(Call::isFinished).max(Comparator.comparingLong(Call::end)).ifPresent(part::remove);
+        calls.stream()
+                .filter(Call::isFinished)
+                .max(Comparator.comparingLong(Call::end))
+                .ifPresent(part::remove);
         List<Call> others = calls.stream().filter(call -> !part.contains(call)).toList();
         Set<Optional<String>> seen = others.stream()
                 .filter(call -> call.dependsOnValue() && !call.isMismatch())

@@ -77,10 +77,7 @@ public final class Clocks implements AlgorithmProvider {
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, BerkeleyNode.Config::maxDrift))
                 .role("master", "the node that polls the others", Masters::new)
-                .check(
-                        "one-master",
-                        "one live node polls the others. The check is never vacuous",
-                        run -> new Masters())
+                .check("one-master", "one live node polls the others. The check is never vacuous", run -> new Masters())
                 .narrator(ClockNarration.SENTENCES)
                 .live(
                         "berkeley-node",

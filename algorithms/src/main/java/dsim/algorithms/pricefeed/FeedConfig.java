@@ -35,7 +35,11 @@ public record FeedConfig(
         @Param(value = "probability that a reference quote is left out", byDefault = "5%", unit = RATIO)
         double gap,
 
-        @Param(value = "table with the columns time,base,quote,price, which is published once instead of random prices", absent = "never", file = true)
+        @Param(
+                value =
+                        "table with the columns time,base,quote,price, which is published once instead of random prices",
+                absent = "never",
+                file = true)
         Optional<QuoteScript> script,
 
         @Param(value = "whether a request can name another host as subscriber", byDefault = "false")

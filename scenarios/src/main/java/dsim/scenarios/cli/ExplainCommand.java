@@ -160,7 +160,10 @@ final class ExplainCommand implements Callable<Integer> {
         page.paragraph("meaning", word.doc());
         page.paragraph("example", word.example());
         if (word.sort() == HelpIndex.Sort.CHECK && !word.name().equals("checker")) {
-            page.paragraph("when", "'finally' tests only the end of the run. If the condition must never be false, write 'always'." + " See also: eventually, sometimes");
+            page.paragraph(
+                    "when",
+                    "'finally' tests only the end of the run. If the condition must never be false, write 'always'."
+                            + " See also: eventually, sometimes");
         }
         if (word.sort() == Sort.ALGORITHM) {
             explainOwn(page, "parameter", Sort.PARAMETER);

@@ -53,7 +53,10 @@ final class ExploreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
     private String nameOrFile = "";
 
-    @Option(names = "--bound", paramLabel = "K", description = "Largest number of faults (deviations) that the search adds to a run (default: 2).")
+    @Option(
+            names = "--bound",
+            paramLabel = "K",
+            description = "Largest number of faults (deviations) that the search adds to a run (default: 2).")
     private String bound = "2";
 
     @Mixin
@@ -62,21 +65,23 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--faults",
             paramLabel = "KINDS",
-            description = "Kinds of faults to try: any of late,slow,loss,crash,pause,stop, or 'all'" + " (default: the kinds of the scenario's 'chaos:', or else"
-                    + " late,loss,crash,pause).")
+            description = "Kinds of faults to try: any of late,slow,loss,crash,pause,stop, or 'all'"
+                    + " (default: the kinds of the scenario's 'chaos:', or else" + " late,loss,crash,pause).")
     private Optional<String> faults = Optional.empty();
 
     @Option(
             names = "--window",
             paramLabel = "FROM..TO",
-            description =
-                    "Period in which faults are placed, such as 0s..2s" + " (default: the window of the scenario's 'chaos:', or else the first half of the run).")
+            description = "Period in which faults are placed, such as 0s..2s"
+                    + " (default: the window of the scenario's 'chaos:', or else the first half of the run).")
     private Optional<String> window = Optional.empty();
 
     @Mixin
     private SharedOption seeds = SharedOption.seeds("Explores each of these seeds (default: the file's).");
 
-    @Option(names = "--no-early-ends", description = "Skips the runs in which a delay or a crash ends early, which shortens the search.")
+    @Option(
+            names = "--no-early-ends",
+            description = "Skips the runs in which a delay or a crash ends early, which shortens the search.")
     private boolean noEarlyEnds;
 
     @Mixin

@@ -152,7 +152,8 @@ final class GradeCommand implements Callable<Integer> {
                     .filter(mark -> !interruption.isWanted());
             ImmutableSet<Variation> fair =
                     ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
-            List<Mark> marks = forEach(jobs.count(scenario),
+            List<Mark> marks = forEach(
+                    jobs.count(scenario),
                     students,
                     progress,
                     interruption,
@@ -172,7 +173,8 @@ final class GradeCommand implements Callable<Integer> {
             Map<String, String> links = new HashMap<>();
             files.page().ifPresent(page -> {
                 StudentPages pages = new StudentPages(console, page, report, grading, interruption);
-                for (StudentPages.Page each : forEach(jobs.count(scenario),
+                for (StudentPages.Page each : forEach(
+                        jobs.count(scenario),
                         marks,
                         new Percent(console, "pages", marks.size()),
                         interruption,
@@ -205,8 +207,8 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     /** The results in the order of the tasks. */
-    private static <T, R> List<R> forEach(int threads,
-            List<T> tasks, Percent progress, Interruption interruption, Function<T, Optional<R>> work) {
+    private static <T, R> List<R> forEach(
+            int threads, List<T> tasks, Percent progress, Interruption interruption, Function<T, Optional<R>> work) {
         SortedMap<Integer, R> results = new TreeMap<>();
         Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
         try (progress) {

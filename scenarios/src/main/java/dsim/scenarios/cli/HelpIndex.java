@@ -135,7 +135,8 @@ final class HelpIndex {
 
     private void add(CheckDefinition<?> check, ImmutableList<String> of) {
         String kind = invariants.contains(check.name()) ? "always" : "finally";
-        words.add(new Word(Sort.CHECK, check.name(), of, check.doc(), "expect: [{" + kind + ": " + check.name() + "}]"));
+        words.add(
+                new Word(Sort.CHECK, check.name(), of, check.doc(), "expect: [{" + kind + ": " + check.name() + "}]"));
     }
 
     private void findInvariants(ShippedScenarios scenarios) {

@@ -49,7 +49,8 @@ final class PowerLawCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "A list or table of non-negative numbers, or a graph. It may be gzipped; - reads standard input.")
+            description =
+                    "A list or table of non-negative numbers, or a graph. It may be gzipped; - reads standard input.")
     private String file = "";
 
     @Option(names = "--discrete", description = "Treats data as discrete (default if all are integers).")
@@ -67,8 +68,8 @@ final class PowerLawCommand implements Callable<Integer> {
     @Option(
             names = "--bootstrap",
             paramLabel = "N",
-            description =
-                    "Number of artificial samples for the test; 0 skips the test" + " (default: 1000, or as few as 100 if there are many distinct values).")
+            description = "Number of artificial samples for the test; 0 skips the test"
+                    + " (default: 1000, or as few as 100 if there are many distinct values).")
     private Optional<Integer> samples = Optional.empty();
 
     @Mixin

@@ -70,7 +70,8 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--seeds-from",
             paramLabel = "FILE",
-            description = "The list of students for --against. Finds missing records, and seeds that are not in the list.")
+            description =
+                    "The list of students for --against. Finds missing records, and seeds that are not in the list.")
     private Optional<String> seedsFrom = Optional.empty();
 
     @Option(

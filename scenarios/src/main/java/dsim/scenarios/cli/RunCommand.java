@@ -87,7 +87,8 @@ final class RunCommand implements Callable<Integer> {
             names = "--log",
             paramLabel = "columns|json|off",
             defaultValue = "off",
-            description = "Logs every event, in columns or as JSON Lines. With --out, JSON goes to events.jsonl in that directory.")
+            description =
+                    "Logs every event, in columns or as JSON Lines. With --out, JSON goes to events.jsonl in that directory.")
     private LogFormat log = LogFormat.OFF;
 
     @Option(

@@ -22,8 +22,8 @@ final class SearchOptions {
 
     @Option(
             names = "--no-variations",
-            description =
-                    "Does not vary the thread switches, TCP writes and hash() of programs," + " and does not aim faults at their messages.")
+            description = "Does not vary the thread switches, TCP writes and hash() of programs,"
+                    + " and does not aim faults at their messages.")
     private boolean noVariations;
 
     /** The overrides of the scenario, with the arguments of {@code --set}. */

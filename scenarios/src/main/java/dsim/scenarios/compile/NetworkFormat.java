@@ -58,8 +58,10 @@ final class NetworkFormat {
             Parameter.of("values", ValueTypes.maybe(ValueTypes.list(TIME)), "measured latencies");
     private static final Parameter<Optional<String>> FILE =
             Parameter.of("file", ValueTypes.maybe(ValueTypes.TEXT), "file with a measured latency in each line");
-    private static final Parameter<Optional<String>> COLUMN =
-            Parameter.of("column", ValueTypes.maybe(ValueTypes.TEXT), "the column of the file that contains the latencies, by its name or number (from 1)");
+    private static final Parameter<Optional<String>> COLUMN = Parameter.of(
+            "column",
+            ValueTypes.maybe(ValueTypes.TEXT),
+            "the column of the file that contains the latencies, by its name or number (from 1)");
 
     private static final ValueType<Latency> DISTRIBUTION = new VariantType<>(
             "a latency such as 5ms..20ms",
@@ -154,7 +156,10 @@ final class NetworkFormat {
             new Parameters(ROUTE.parameters()).and(ImmutableList.of(PRESET)).and(CHANGES), NetworkFormat::rule);
 
     private static final Parameter<ImmutableList<LinkRule>> LINKS = Parameter.of(
-            "links", ValueTypes.list(RULE), "[]", "exceptions for certain links; if several entries match a link, the later entry wins");
+            "links",
+            ValueTypes.list(RULE),
+            "[]",
+            "exceptions for certain links; if several entries match a link, the later entry wins");
     private static final Parameter<Encoding> CODEC = Parameter.of(
             "codec",
             ValueTypes.oneOf(ImmutableMap.of("objects", Encoding.WHERE_TRANSPORTS_DIFFER, "always", Encoding.ALWAYS)),

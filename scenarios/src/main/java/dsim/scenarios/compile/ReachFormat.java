@@ -54,7 +54,9 @@ final class ReachFormat {
     static final Parameter<Optional<ImmutableList<Template>>> HOST = Parameter.of(
             "host", ValueTypes.maybe(NAMES), "host names or IPv4 addresses by which programs reach a node");
     static final Parameter<Optional<Template>> PORT = Parameter.of(
-            "port", ValueTypes.maybe(WatchFormat.TEMPLATE), "the port at which programs reach an actor (default: the port that 'dsim serve' uses)");
+            "port",
+            ValueTypes.maybe(WatchFormat.TEMPLATE),
+            "the port at which programs reach an actor (default: the port that 'dsim serve' uses)");
 
     private static final Parameter<Boolean> ANY_HOST = Parameter.of("any-host", ValueTypes.BOOLEAN, "true", "");
 

@@ -29,8 +29,10 @@ final class WatchFormat {
     private static final ImmutableMap<WatchRule.Source, Parameter<Optional<LinePattern>>> SOURCES = Maps.toMap(
             List.of(WatchRule.Source.values()),
             source -> Parameter.of(source.toString(), ValueTypes.maybe(PATTERN), source.doc()));
-    private static final Parameter<Optional<LinePattern>> CONTENT =
-            Parameter.of("content", ValueTypes.maybe(PATTERN), "text or regular expression that the sent or received message must contain");
+    private static final Parameter<Optional<LinePattern>> CONTENT = Parameter.of(
+            "content",
+            ValueTypes.maybe(PATTERN),
+            "text or regular expression that the sent or received message must contain");
     private static final ImmutableMap<WatchRule.Key, Parameter<Optional<Template>>> VALUES = Maps.toMap(
             List.of(WatchRule.Key.values()),
             key -> Parameter.of(key.toString(), ValueTypes.maybe(TEMPLATE), key.doc()));

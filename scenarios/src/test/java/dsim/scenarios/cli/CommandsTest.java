@@ -105,7 +105,8 @@ class CommandsTest {
         String example = "expect: [{finally: leader-agreed}]";
 
         shell.run("explain", "leader-agreed").assertSays(ExitCode.OK, "bully, ring, chang-roberts, gcd-bully", example);
-        shell.run("run", "bully-leader-crash", "--set", example.replaceFirst(": ", "=")).assertSays(ExitCode.OK);
+        shell.run("run", "bully-leader-crash", "--set", example.replaceFirst(": ", "="))
+                .assertSays(ExitCode.OK);
         shell.run("explain", "at-most-one-leader").assertSays(ExitCode.OK, "expect: [{always: at-most-one-leader}]");
     }
 

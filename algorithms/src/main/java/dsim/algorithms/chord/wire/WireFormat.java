@@ -14,7 +14,9 @@ import java.util.OptionalInt;
 
 /** How nodes and clients of a ring identify each other and exchange messages. */
 public record WireFormat(
-        @Param(value = "message format, either dsim's own or the format that the course used in a fall quarter", byDefault = "dsim")
+        @Param(
+                value = "message format, either dsim's own or the format that the course used in a fall quarter",
+                byDefault = "dsim")
         Dialect dialect,
 
         @Param(
@@ -25,7 +27,9 @@ public record WireFormat(
                 shared = true)
         OptionalInt bits,
 
-        @Param(value = "ports of the ring's nodes, for a dialect whose messages contain no addresses", absent = "as-the-dialect")
+        @Param(
+                value = "ports of the ring's nodes, for a dialect whose messages contain no addresses",
+                absent = "as-the-dialect")
         Optional<ImmutableList<Integer>> ports,
 
         @Param(value = "transport of the messages", byDefault = "datagram", shared = true)

@@ -8,13 +8,20 @@ public record Dissemination(
         @Param(value = "how a peer forwards a new message", byDefault = "flood")
         Strategy spread,
 
-        @Param(value = "mean number of neighbours to which a peer forwards a message, with 'spread: fanout'", byDefault = "3", min = "0")
+        @Param(
+                value = "mean number of neighbours to which a peer forwards a message, with 'spread: fanout'",
+                byDefault = "3",
+                min = "0")
         double fanout,
 
         @Param(value = "length of a round, with 'spread: push'", byDefault = "1s", min = "1ns")
         Duration pushEvery,
 
-        @Param(value = "number of rounds in which a peer forwards a message, with 'spread: push'", byDefault = "30", min = "1", max = "1000000")
+        @Param(
+                value = "number of rounds in which a peer forwards a message, with 'spread: push'",
+                byDefault = "30",
+                min = "1",
+                max = "1000000")
         int pushRounds) {
 
     public enum Strategy {

@@ -9,7 +9,8 @@ import java.util.Optional;
 /** How a peer finds out that a neighbour is dead. */
 public record FailureDetection(
         @Param(
-                value = "how long to wait for an answer from a seed, to a request for a link, or to the last liveness request",
+                value =
+                        "how long to wait for an answer from a seed, to a request for a link, or to the last liveness request",
                 byDefault = "2s",
                 min = "1ns")
         Duration answerWithin,

@@ -9,14 +9,20 @@ public record PeerConfig(
         Bootstrap bootstrap,
         Attachment attachment,
 
-        @Param(value = "how often a joining peer asks a seed or peer that does not answer", byDefault = "3", min = "1", max = "1000")
+        @Param(
+                value = "how often a joining peer asks a seed or peer that does not answer",
+                byDefault = "3",
+                min = "1",
+                max = "1000")
         int tries,
 
         GossipWorkload workload,
         Dissemination dissemination,
         FailureDetection detection,
 
-        @Param(value = "whether a peer replaces dead neighbours; with auto, it does unless its rule is top-half", absent = "auto")
+        @Param(
+                value = "whether a peer replaces dead neighbours; with auto, it does unless its rule is top-half",
+                absent = "auto")
         Optional<Boolean> reconnect,
 
         @Param(value = "datagrams can be lost or reordered; streams only delay", byDefault = "datagram")

@@ -9,7 +9,11 @@ import java.util.Optional;
 public record PeerConfig(
         @Param(value = "the tracker", byDefault = "tracker") Address tracker,
 
-        @Param(value = "number of peers that may download at once, not counting the optimistically unchoked peer", byDefault = "4", min = "1", max = "1000")
+        @Param(
+                value = "number of peers that may download at once, not counting the optimistically unchoked peer",
+                byDefault = "4",
+                min = "1",
+                max = "1000")
         int slots,
 
         @Param(value = "how often a peer chooses who may download from it", byDefault = "10s", min = "1ms")
@@ -37,7 +41,10 @@ public record PeerConfig(
         @Param(value = "requests the last blocks from several peers", byDefault = "true")
         boolean endGame,
 
-        @Param(value = "a peer that sends nothing for this long gets no upload slot", byDefault = "1min", absent = "never")
+        @Param(
+                value = "a peer that sends nothing for this long gets no upload slot",
+                byDefault = "1min",
+                absent = "never")
         Optional<Duration> snubbedAfter,
 
         @Param(value = "largest number of connections", byDefault = "50", min = "1", max = "10000")
@@ -50,7 +57,8 @@ public record PeerConfig(
         int pipeline,
 
         @Param(
-                value = "which peers are told of a new piece; with 'lacking', peers that have it only get a bitfield at the end",
+                value =
+                        "which peers are told of a new piece; with 'lacking', peers that have it only get a bitfield at the end",
                 byDefault = "lacking")
         HaveTo haveTo) {
 

@@ -35,7 +35,8 @@ public final class Jobs {
      */
     public int count(Scenario scenario) {
         boolean hasJvms = scenario.groups().stream()
-                .anyMatch(group -> group.program().config() instanceof ProgramSettings program && program.language() == Language.JAVA);
+                .anyMatch(group -> group.program().config() instanceof ProgramSettings program
+                        && program.language() == Language.JAVA);
         return count(scenario.hasPrograms() && !hasJvms ? 2 : 1);
     }
 

@@ -15,7 +15,8 @@ public final class LiveReport {
 
     @Option(
             names = "--live",
-            description = "Puts the simulator into the HTML report, so that its reader can change the run in a browser.")
+            description =
+                    "Puts the simulator into the HTML report, so that its reader can change the run in a browser.")
     private boolean isLive;
 
     /** Whether it is given. */

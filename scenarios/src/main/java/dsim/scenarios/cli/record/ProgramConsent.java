@@ -10,7 +10,9 @@ public final class ProgramConsent {
 
     public static final String OPTION = "--run-programs";
 
-    @Option(names = OPTION, description = "Allows dsim to run the programs that a record names. They run with your rights.")
+    @Option(
+            names = OPTION,
+            description = "Allows dsim to run the programs that a record names. They run with your rights.")
     private boolean isGiven;
 
     /**
