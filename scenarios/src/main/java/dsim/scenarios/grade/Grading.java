@@ -211,7 +211,7 @@ public final class Grading {
         return Mark.of(submission, variations, runs, obstacle);
     }
 
-    /** A student who is slow and has failed gets no further seeds, unless points depend on them. */
+    /** Adds a run for each seed. Wall time only causes a remark, so that a busy machine gives the same marks. */
     private void hunt(
             Submission submission, ImmutableSet<Variation> variations, List<Seed> seeds, List<GradedRun> runs) {
         ScenarioDraft draft = submission.varied(variations);
@@ -224,10 +224,6 @@ public final class Grading {
                 isSlow = true;
                 remarks.accept(submission.folder() + " has taken "
                         + watch.elapsed().toSeconds() + " s for " + runs.size() + " of " + seeds.size() + " seeds");
-            }
-            Mark soFar = Mark.of(submission, variations, runs, Optional.empty());
-            if (isSlow && soFar.result() == Mark.Result.FAILED && !soFar.hasPoints()) {
-                return;
             }
             GradedRun run = find(key, seed).orElseGet(() -> keep(key, run(scenario.withSeed(seed), submission)));
             runs.add(run);

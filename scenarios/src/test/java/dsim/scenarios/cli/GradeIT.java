@@ -185,8 +185,7 @@ class GradeIT {
                 .run("grade", "s.yaml", "ida", "--for", "10s")
                 .assertSays(0, "ida has taken", "of 20 seeds; Ctrl-C prints");
         Shell.Said failed = Shell.in(lab.directory()).with(fast).run("grade", "s.yaml", "jon", "--for", "10s");
-        failed.assertSays(1, "jon FAILED always no-exception");
-        assertFalse(failed.out().contains("of 20 seeds)"), failed.out());
+        failed.assertSays(1, "jon FAILED always no-exception (20 of 20 seeds)");
         Shell.in(lab.directory())
                 .with(fast)
                 .run("grade", "s.yaml", "gus", "--for", "10ms")
