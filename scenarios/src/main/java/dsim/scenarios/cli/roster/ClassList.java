@@ -42,14 +42,16 @@ import java.util.stream.IntStream;
  * @param students the names of the folders, in the order of the rows
  * @param values the overrides of each student
  * @param cells the other cells of each student, by the name of their column, or else by its number
+ * @param warnings a sentence for each cell that replaces a different cell of the same student
  */
 public record ClassList(
         ImmutableSet<String> students,
         ImmutableListMultimap<String, String> values,
-        ImmutableTable<String, String, String> cells) {
+        ImmutableTable<String, String, String> cells,
+        ImmutableList<String> warnings) {
 
     public static final ClassList NONE =
-            new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of());
+            new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of(), ImmutableList.of());
 
     private static final int MEBIBYTES = 16;
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
@@ -70,7 +72,9 @@ public record ClassList(
      */
     public static ClassList read(Console console, String file) {
         try {
-            return parse(new InputFile(console, file, MEBIBYTES, "expected a class list").text());
+            ClassList list = parse(new InputFile(console, file, MEBIBYTES, "expected a class list").text());
+            list.warnings.forEach(warning -> console.report("'" + file + "', " + warning));
+            return list;
         } catch (TableException e) {
             throw new UsageException("'" + file + "', " + e.getMessage());
         }
@@ -95,7 +99,8 @@ public record ClassList(
         return new ClassList(
                 ImmutableSet.copyOf(rows.students),
                 ImmutableListMultimap.copyOf(rows.values),
-                ImmutableTable.copyOf(rows.cells));
+                ImmutableTable.copyOf(rows.cells),
+                ImmutableList.copyOf(rows.warnings));
     }
 
     /** The rows that have been read. */
@@ -104,6 +109,8 @@ public record ClassList(
         private final ListMultimap<String, String> values = LinkedListMultimap.create();
         private final Table<String, String, String> cells = TreeBasedTable.create();
         private final Set<String> students = new LinkedHashSet<>();
+        private final Table<String, String, String> latest = TreeBasedTable.create();
+        private final List<String> warnings = new ArrayList<>();
         private List<String> header = List.of();
         private int line;
 
@@ -116,6 +123,8 @@ public record ClassList(
             if (header.isEmpty() && values.isEmpty() && isHeader(row)) {
                 students.clear(); // the rows above were a title
                 cells.clear();
+                latest.clear();
+                warnings.clear();
                 header = row;
                 return;
             }
@@ -139,19 +148,35 @@ public record ClassList(
                 }
                 if (PATH.matcher(column).matches()) {
                     boolean repeatsPath = cell.regionMatches(true, 0, column + "=", 0, column.length() + 1);
-                    values.put(
+                    addValue(
                             student, inLowerCase(column) + "=" + cell.substring(repeatsPath ? column.length() + 1 : 0));
                     hasValue = true;
                 } else if (VALUE.matcher(cell).lookingAt()) {
-                    values.put(student, cell);
+                    addValue(student, cell);
                     hasValue = true;
                 } else if (cell.contains("=") || hasValue && row.size() != header.size() && !isNamed(row)) {
                     throw new TableException(
                             line,
                             Cells.shown(cell) + " is no PATH=VALUE; a value with a comma needs quotes around its cell");
                 } else {
-                    cells.put(student, column.isEmpty() ? String.valueOf(i + 1) : column, cell);
+                    String name = column.isEmpty() ? String.valueOf(i + 1) : column;
+                    warnOfConflict(student, "the column " + name, cell);
+                    cells.put(student, name, cell);
                 }
+            }
+        }
+
+        private void addValue(String student, String assignment) {
+            int equals = assignment.indexOf('=');
+            warnOfConflict(student, assignment.substring(0, equals), assignment.substring(equals + 1));
+            values.put(student, assignment);
+        }
+
+        private void warnOfConflict(String student, String name, String cell) {
+            String earlier = latest.put(student, name, cell);
+            if (earlier != null && !earlier.equals(cell) && !student.isEmpty()) {
+                warnings.add("line " + line + ": " + student + " has both " + Cells.shown(earlier) + " and "
+                        + Cells.shown(cell) + " for " + name + ". The later one is used");
             }
         }
 
@@ -201,7 +226,7 @@ public record ClassList(
                                 ? found.group()
                                 : Iterables.find(
                                         groups, group -> Ascii.equalsIgnoreCase(group, found.group()), found.group())));
-        return new ClassList(students, ImmutableListMultimap.copyOf(spelled), cells);
+        return new ClassList(students, ImmutableListMultimap.copyOf(spelled), cells, warnings);
     }
 
     public boolean has(String student) {

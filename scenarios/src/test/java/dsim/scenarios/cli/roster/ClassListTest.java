@@ -69,4 +69,14 @@ class ClassListTest {
     void refusesWhatItMightMisread(String row) {
         assertThrows(TableException.class, () -> ClassList.parse(row));
     }
+
+    @Test
+    void warnsOnlyIfTheRowsOfAStudentConflict() {
+        String first = "folder,height,stop.at\nkim,170,1s\n";
+        ClassList conflicting = ClassList.parse(first + "kim,171,2s");
+
+        assertEquals(2, conflicting.warnings().size());
+        assertEquals(ImmutableMap.of("height", "171"), conflicting.cellsOf("kim"));
+        assertEquals(List.of(), ClassList.parse(first + "kim,170,\nlee,171,2s").warnings());
+    }
 }
