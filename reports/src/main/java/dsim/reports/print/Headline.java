@@ -5,6 +5,7 @@ import dsim.document.Facts;
 import dsim.document.Status;
 import dsim.document.Table;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The first and last lines of a document, which the text and the HTML page share. */
 final class Headline {
@@ -13,12 +14,24 @@ final class Headline {
 
     /** The question that the document answers: its fact with the label {@code question}. */
     static Optional<String> question(Document document) {
-        return document.sections().stream()
-                .filter(Facts.class::isInstance)
-                .flatMap(facts -> ((Facts) facts).facts().stream())
+        return facts(document)
                 .filter(Headline::isQuestion)
                 .map(fact -> ValueText.withUnit(fact.value()))
                 .findFirst();
+    }
+
+    /** The verdict as people read it. A report of marks, which has the fact {@code studentGroups}, says "open" for "vacuous". */
+    static String verdict(Document document) {
+        boolean hasMarks = facts(document).anyMatch(fact -> fact.key().equals("studentGroups"));
+        return hasMarks && document.status() == Status.VACUOUS
+                ? "open"
+                : document.status().toString();
+    }
+
+    private static Stream<Facts.Fact> facts(Document document) {
+        return document.sections().stream()
+                .filter(Facts.class::isInstance)
+                .flatMap(facts -> ((Facts) facts).facts().stream());
     }
 
     static boolean isQuestion(Facts.Fact fact) {

@@ -153,7 +153,7 @@ public final class HtmlPrinter {
                         .append("</b></p>\n"));
         if (document.status() != Status.NONE && !Headline.hasNoChecks(document)) {
             html.append("<p class=\"verdict ").append(style(document.status())).append("\"><b>");
-            html.append(sign(document.status())).append("</b><span>").append(escaped(document.summary()));
+            html.append(sign(document.status(), Headline.verdict(document))).append("</b><span>").append(escaped(document.summary()));
             html.append("</span></p>\n");
         } else if (answer.isEmpty() && !document.summary().isEmpty()) {
             element("p", document.summary());
@@ -272,7 +272,7 @@ public final class HtmlPrinter {
 
     private void cell(Column column, Value value) {
         if (value instanceof Status status) {
-            html.append("<td class=\"").append(style(status)).append("\">").append(sign(status));
+            html.append("<td class=\"").append(style(status)).append("\">").append(sign(status, status.toString()));
         } else if (value instanceof Value.Check check) {
             html.append(check.isPassed() ? "<td class=\"good\">✓ passed" : "<td class=\"bad\">✗ failed");
         } else {
@@ -316,13 +316,13 @@ public final class HtmlPrinter {
         };
     }
 
-    private static String sign(Status status) {
+    private static String sign(Status status, String word) {
         return switch (status) {
                     case PASS -> "✓ ";
                     case FAIL, DIVERGED, UNREACHABLE -> "✗ ";
                     case VACUOUS, INCONCLUSIVE, NONE -> "? ";
                 }
-                + status;
+                + word;
     }
 
     private static String escaped(String words) {

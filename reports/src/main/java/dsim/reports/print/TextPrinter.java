@@ -1,5 +1,6 @@
 package dsim.reports.print;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Answer;
 import dsim.document.Command;
@@ -79,8 +80,7 @@ public final class TextPrinter {
 
     /** The verdict and the commands. */
     private String ending(Document document) {
-        String verdict =
-                document.status() == Status.NONE ? "" : document.status().name();
+        String verdict = document.status() == Status.NONE ? "" : Ascii.toUpperCase(Headline.verdict(document));
         int margin = Math.max(LABEL_MIN, verdict.length() + 2 * INDENT.length());
         PlainText ending = new PlainText(style.width());
         // Without a verdict, the answer has said what the summary says.
@@ -94,17 +94,17 @@ public final class TextPrinter {
             ending.rows("more", margin, List.of("--details, --html FILE"));
         }
         return style.hasColour() && !verdict.isEmpty()
-                ? ending.toString().replaceFirst(verdict, coloured(document.status()))
+                ? ending.toString().replaceFirst(verdict, coloured(verdict, document.status()))
                 : ending.toString();
     }
 
-    private static String coloured(Status status) {
+    private static String coloured(String verdict, Status status) {
         int colour = switch (status) {
             case PASS -> 32;
             case FAIL, DIVERGED, UNREACHABLE -> 31;
             case VACUOUS, INCONCLUSIVE, NONE -> 33;
         };
-        return "\u001b[1;" + colour + "m" + status.name() + "\u001b[0m";
+        return "\u001b[1;" + colour + "m" + verdict + "\u001b[0m";
     }
 
     private void section(Section section) {

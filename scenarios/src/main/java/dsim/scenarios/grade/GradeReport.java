@@ -293,6 +293,7 @@ public record GradeReport(
             sections.add(varied(List.of(mark)));
         }
         sections.addAll(failure);
+        sections.add(Facts.of("", "", new Facts.Fact("studentGroups", "", groups(List.of(mark), Submission::groups))));
         String why = why(mark);
         return Document.of(
                 mark.submission().student() + ": " + scenario,

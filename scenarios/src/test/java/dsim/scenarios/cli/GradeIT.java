@@ -53,7 +53,7 @@ class GradeIT {
                         "ben passed exited with an error (8 of 8 seeds)",
                         "after the line 'giving up'",
                         "ute open did not start",
-                        "2 of 4 students passed, 2 open");
+                        "OPEN 2 of 4 students passed, 2 open");
         lab.write("pol/a.py", "print('ready'); stuck = random.random() < 0.5\nwhile stuck: time.sleep(1)");
         lab.write("uma/a.py", "print('Usage:\\n  a.py PORT')");
         lab.dsim("grade s.yaml pol uma --seeds 1..8").assertSays(5, "p may hang", "uma open did not start");
