@@ -163,6 +163,7 @@ class GradeIT {
         assertTrue(Files.readString(lab.directory().resolve("m.html"))
                 .contains("<a href=\"m-ada%20%231.html\">ada #1</a>"));
         assertTrue(Files.exists(lab.directory().resolve("m-ada #1.html")));
+        lab.dsim("grade s.yaml all --seeds 1 --html n.html --brief").assertSays(1, "n.csv written", "n.json written");
     }
 
     @Test

@@ -59,7 +59,7 @@ record PageFiles(Console console, ResultFile page, PageProgram program, boolean 
     private void report(ResultFile usual, ResultFile file, String outcome) {
         if (!file.name().equals(usual.name())) {
             console.report(usual + " is kept, since it does not belong to this page; " + file + outcome);
-        } else if (!console.screen().isBrief()) {
+        } else {
             console.report(file + outcome);
         }
     }
