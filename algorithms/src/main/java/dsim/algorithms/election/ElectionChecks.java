@@ -114,11 +114,20 @@ public final class ElectionChecks {
         return false;
     }
 
+    /** {@code has-leader}: a live node leads, whether or not the others know it. */
+    static Condition hasLeader(Leadership state) {
+        return leadersAtLeast(1, state);
+    }
+
     /** {@code two-leaders}: two live nodes lead at once; meant for {@code sometimes} where a network is partitioned. */
     static Condition twoLeaders(Leadership state) {
+        return leadersAtLeast(2, state);
+    }
+
+    private static Condition leadersAtLeast(int count, Leadership state) {
         return Condition.reading(
                         state,
-                        leadership -> leadership.holders().size() > 1,
+                        leadership -> leadership.holders().size() >= count,
                         leadership -> {
                             ImmutableList<Address> leaders = leadership.holders();
                             return switch (leaders.size()) {
@@ -129,7 +138,7 @@ public final class ElectionChecks {
                                             + " both lead";
                             };
                         },
-                        leadership -> leadership.holders().stream().skip(1).findFirst())
+                        leadership -> leadership.holders().stream().skip(count - 1L).findFirst())
                 .involving(state::holders)
                 .judging("node", state::live);
     }

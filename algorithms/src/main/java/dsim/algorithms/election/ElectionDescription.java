@@ -59,6 +59,10 @@ public final class ElectionDescription {
                         "two-leaders",
                         "two live nodes lead at once. The check is never vacuous",
                         (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)))
+                .check(
+                        "has-leader",
+                        "a live node leads, whether or not the others know it. The check is never vacuous",
+                        (run, shared) -> ElectionChecks.hasLeader(shared.of(LEADERSHIP)))
                 .appearances(run -> new ElectionAppearances())
                 .report("elections", run -> new ElectionTable(counted))
                 .metric(

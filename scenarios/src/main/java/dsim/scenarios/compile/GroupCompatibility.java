@@ -52,6 +52,7 @@ final class GroupCompatibility {
     /** The error message if two algorithms define different checks with the same name. */
     private static Optional<String> sharedCheck(Algorithm<?, ?, ?> one, Algorithm<?, ?, ?> other) {
         return other.checks().stream()
+                .filter(check -> !NameType.givesWay(one, check.name()) && !NameType.givesWay(other, check.name()))
                 .filter(check -> Scope.find(one.checks(), CheckDefinition::name, check.name())
                         .filter(same -> !same.equals(check))
                         .isPresent())

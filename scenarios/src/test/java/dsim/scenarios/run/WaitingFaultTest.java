@@ -131,4 +131,26 @@ class WaitingFaultTest {
         assertEquals(2, fault(result).parts().get(1).size());
         assertNotEquals(first, Iterables.getLast(result.roles()).holders());
     }
+
+    @Test
+    void waitsForTheFirstLeaderOfAnElection() {
+        for (String algorithm : List.of("bully", "ring")) {
+            String scenario = RAFT.replace("raft", algorithm) + "expect: [{finally: has-leader}]\n";
+            RunResult calm = ScenarioRun.of(Scenario.parse(scenario));
+            RunResult hit = ScenarioRun.of(
+                    Scenario.parse(scenario + "faults: [{when: has-leader, crash: leader}, {at: 7s, crash: all}]"));
+
+            assertEquals(Status.PASS, calm.outcome());
+            assertEquals(Status.FAIL, hit.outcome());
+            assertEquals(OptionalLong.of(calm.roles().get(0).atNanos()), fault(hit).armedAtNanos());
+        }
+    }
+
+    @Test
+    void hasLeaderMeansRaftBesideAnElection() {
+        String both = RAFT.replace("{n:", "{p: {run: bully, count: 2}, n:");
+        Scenario scenario = Scenario.parse(both + "faults: [{at: 1s, crash: p}]\nexpect: [{finally: has-leader}]");
+
+        assertEquals(Status.PASS, ScenarioRun.of(scenario).outcome());
+    }
 }
