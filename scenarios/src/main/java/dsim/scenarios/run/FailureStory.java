@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Tells how a simulated run came to its first failure. The timeline lists the last faults, changes of roles and facts before the
+ * Tells how a simulated run came to its first failure. The timeline lists the first faults, the last faults, changes of roles and facts before the
  * failure, and the operations that the check quotes. The whole report adds the last lines of the involved nodes.
  */
 public final class FailureStory {
@@ -40,6 +40,7 @@ public final class FailureStory {
     private static final String CONTRADICTION = "contradiction";
     private static final String LINES = "linesBeforeFailure";
 
+    private static final int FIRST_FAULTS_MAX = 4;
     private static final int FAULTS_MAX = 8;
     private static final int LOSSES_MAX = 6;
     private static final int ROLES_MAX = 5;
@@ -140,8 +141,9 @@ public final class FailureStory {
         List<Moment> moments = new ArrayList<>(latest(
                 quoted.stream().map(each -> new Moment(each.begin(), each.words())), OPERATIONS_MAX, "operations"));
         moments.addAll(facts());
-        moments.addAll(latest(
+        moments.addAll(firstAndLatest(
                 Stream.concat(recoveries(), result.ledger().lines().stream().flatMap(this::fault)),
+                FIRST_FAULTS_MAX,
                 FAULTS_MAX,
                 "events of faults"));
         moments.addAll(
@@ -155,15 +157,23 @@ public final class FailureStory {
 
     /** The last moments before the failure. One more moment counts the earlier ones. */
     private List<Moment> latest(Stream<Moment> all, int most, String plural) {
+        return firstAndLatest(all, 0, most, plural);
+    }
+
+    /** Also keeps the first moments, since a check may notice their damage only at the end of the run. */
+    private List<Moment> firstAndLatest(Stream<Moment> all, int first, int most, String plural) {
         List<Moment> moments = all.filter(moment -> moment.atNanos <= failure.atNanos())
                 .sorted(IN_ORDER)
                 .toList();
-        int omitted = moments.size() - most;
+        int omitted = moments.size() - first - most;
         if (omitted < 2) {
             return moments;
         }
-        Moment gap = new Moment(moments.get(0).atNanos, 0, "(from here, " + omitted + " " + plural + " are left out)");
-        return Stream.concat(Stream.of(gap), moments.stream().skip(omitted)).toList();
+        Moment gap = moments.get(first);
+        List<Moment> kept = new ArrayList<>(moments.subList(0, first));
+        kept.add(new Moment(gap.atNanos, gap.index, "(from here, " + omitted + " " + plural + " are left out)"));
+        kept.addAll(moments.subList(first + omitted, moments.size()));
+        return kept;
     }
 
     /** The beginning of a fault that had an effect, and the end of a fault of links. */

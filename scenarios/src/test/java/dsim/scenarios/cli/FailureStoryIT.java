@@ -104,4 +104,19 @@ class FailureStoryIT {
 
         assertEquals("xxx", Files.readString(lab.directory().resolve("runs")));
     }
+
+    @Test
+    void keepsAnEarlyFaultThatManyOthersFollow() throws IOException {
+        StringBuilder faults = new StringBuilder("{at: 500ms, crash: a}");
+        for (int second = 1; second <= 8; second++) {
+            faults.append(", {at: ").append(second).append("s, for: 100ms, pause: b}");
+        }
+        lab.write("b.py", "time.sleep(99)");
+        lab.write(
+                "s.yaml",
+                "stop: {at: 9s}\nnodes: {a: {python: a.py done}, b: {python: b.py}}\n"
+                        + "expect: [{finally: {prints: done}}]\nfaults: [" + faults + "]");
+
+        lab.dsim("run s.yaml --brief").assertSays(1, "0.500 a crashes", "5 events of faults", "8.100 b resumes");
+    }
 }

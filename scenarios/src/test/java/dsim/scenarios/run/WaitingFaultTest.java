@@ -2,6 +2,7 @@ package dsim.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
@@ -152,5 +153,13 @@ class WaitingFaultTest {
         Scenario scenario = Scenario.parse(both + "faults: [{at: 1s, crash: p}]\nexpect: [{finally: has-leader}]");
 
         assertEquals(Status.PASS, ScenarioRun.of(scenario).outcome());
+    }
+
+    @Test
+    void explainsAnEmptyBlock() {
+        RunResult result = run("faults: [{when: has-leader, partition: {blocks: [all, leader]}}]");
+
+        assertEquals(Status.VACUOUS, result.outcome());
+        assertTrue(new FaultText(result.scenario()).of(fault(result)).contains("an earlier block"));
     }
 }
