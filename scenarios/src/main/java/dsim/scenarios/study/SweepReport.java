@@ -227,6 +227,9 @@ public final class SweepReport {
                         untestedPoint(),
                         failures.untested(runs()),
                         result.outcomes().leftOutSentence(),
+                        result.outcomes().leftOut() == 0 || shown.isEmpty()
+                                ? ""
+                                : "The means still include all " + Numbers.counted(result.count(), "run") + ".",
                         SweepNotes.missing(
                                 points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
                         result.plan().seeds().hint())

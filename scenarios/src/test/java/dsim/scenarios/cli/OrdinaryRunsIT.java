@@ -88,4 +88,10 @@ class OrdinaryRunsIT {
 
         Shell.in(directory).run("live", "arbitrage", "--offline", "quotes.csv").assertSays(0, "not tested");
     }
+
+    @Test
+    void saysThatTheMeansIncludeTheRunsThatAreLeftOut() throws IOException {
+        dsim("sweep --seeds 1..20 --brief", "nodes: {p: {run: bully, count: 4}}, chaos: {kinds: [cut], faults: 1, for: 1s}")
+                .assertSays(0, "left out", "include all 20 runs");
+    }
 }
