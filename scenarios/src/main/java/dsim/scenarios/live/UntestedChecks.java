@@ -7,6 +7,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import java.util.Arrays;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /** Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested. */
@@ -16,7 +17,7 @@ public final class UntestedChecks {
 
     /** Excuses all vacuous checks. This is for a command such as {@code live arbitrage}, whose checks the user did not ask for. */
     public static RunResult excuseAll(RunResult result) {
-        return excuse(result, check -> true, "");
+        return excuse(result, check -> true, verdict -> "");
     }
 
     /**
@@ -33,7 +34,13 @@ public final class UntestedChecks {
                 check -> haveAllStarted(result)
                         && hasSeenNothing(result.verdicts().get(check))
                         && (hasIgnoredInput || scenario.claims().get(check) instanceof ExpectationSpec.AtEnd),
-                "Test it with 'dsim run', since a live run has no workload, no faults and fewer metrics");
+                UntestedChecks::adviceForUnfed);
+    }
+
+    /** The check may lack something else than the ignored input, such as a second node, so its own advice stays. */
+    private static String adviceForUnfed(Verdict verdict) {
+        return "A live run has no workload, no faults and fewer metrics, so test it with 'dsim run'"
+                + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice());
     }
 
     private static boolean haveAllStarted(RunResult result) {
@@ -48,13 +55,13 @@ public final class UntestedChecks {
                 .isPresent();
     }
 
-    private static RunResult excuse(RunResult result, IntPredicate isExcused, String advice) {
+    private static RunResult excuse(RunResult result, IntPredicate isExcused, Function<Verdict, String> advice) {
         ImmutableList.Builder<Verdict> verdicts = ImmutableList.builder();
         boolean lacksEvidence = false;
         for (int check = 0; check < result.verdicts().size(); check++) {
             Verdict verdict = result.verdicts().get(check);
             if (verdict.isVacuous() && isExcused.test(check)) {
-                verdicts.add(verdict.advising(advice));
+                verdicts.add(verdict.advising(advice.apply(verdict)));
             } else {
                 verdicts.add(verdict);
                 lacksEvidence |= verdict.isVacuous();

@@ -94,4 +94,12 @@ class OrdinaryRunsIT {
         dsim("sweep --seeds 1..20 --brief", "nodes: {p: {run: bully, count: 4}}, chaos: {kinds: [cut], faults: 1, for: 1s}")
                 .assertSays(0, "left out", "include all 20 runs");
     }
+
+    @Test
+    void keepsTheAdviceOfAnExcusedLiveCheck() throws IOException {
+        dsim(
+                        "live run --for 50ms --brief",
+                        "nodes: {p: {run: bully}}, faults: [{at: 1s, pause: p}], expect: [{finally: leader-agreed}]")
+                .assertSays(0, "'dsim run'", "Add a node");
+    }
 }

@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Numbers;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.OptionValues;
@@ -73,7 +74,8 @@ public final class LiveRunCommand implements Callable<Integer> {
         int actions = scenario.workload().size();
         return "the real network and clocks are used: 'network' and 'clock' of the scenario have no effect"
                 + (faults + actions > 0
-                        ? ", nor have its " + faults + " faults and " + actions + " client actions"
+                        ? ", nor have its " + Numbers.counted(faults, "fault") + " and "
+                                + Numbers.counted(actions, "client action")
                         : "");
     }
 }
