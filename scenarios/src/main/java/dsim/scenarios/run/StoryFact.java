@@ -20,7 +20,7 @@ record StoryFact(List<String> topic, String words) {
         } else if (observation instanceof ProgramObservation.Shows shows) {
             return Optional.of(about("label", "", "shows '" + shows.text() + "'"));
         } else if (observation instanceof ProgramObservation.Raised raised) {
-            return Optional.of(about("end", "", "raises an exception at " + raised.place()));
+            return Optional.of(about("end", "", "runs into an error at " + raised.place()));
         } else if (observation instanceof ProgramObservation.Exited exit) {
             return Optional.of(about("end", "", "exits with status " + exit.status()));
         }

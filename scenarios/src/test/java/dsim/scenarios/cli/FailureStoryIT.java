@@ -119,4 +119,11 @@ class FailureStoryIT {
 
         lab.dsim("run s.yaml --brief").assertSays(1, "0.500 a crashes", "5 events of faults", "8.100 b resumes");
     }
+
+    @Test
+    void doesNotCallADeadlockAnException() throws IOException {
+        lab.write("a.py", "lock = threading.Lock()\nwith lock:\n    with lock: pass\n");
+
+        lab.run("nodes: {a: {python: a.py}}").assertSays(1, "a runs into an error at a.py", "deadlock");
+    }
 }
