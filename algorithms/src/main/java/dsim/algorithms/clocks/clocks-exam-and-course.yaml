@@ -23,7 +23,7 @@ nodes:
 expect:
   - {always: within-bound}
   - {always: clocks-within-bound,
-     says: "Each clock is within its claimed bound."}
+     says: "Each clock is within its claimed bound, so the order is certain if the time stamps differ by more than both bounds together."}
   - {at: end, metric: clock.bound, max: 70ms}
   - {at: end, metric: clock.skew, max: 39ms}
 
