@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program learns that its peer has lost power only if it sends data or keep-alive probes. */
 class SilentPeersIT {
@@ -26,12 +27,16 @@ class SilentPeersIT {
     }
 
     private Shell.Said run(String client, String fault) throws IOException {
+        return run(client, fault, "at: 3h");
+    }
+
+    private Shell.Said run(String client, String fault, String stop) throws IOException {
         lab.write("server.py", """
                 server = socket.create_server(('', 7000))
                 peer = server.accept()
                 server.accept()
                 """);
-        return lab.run("stop: {at: 3h}\nnetwork: {latency: 10ms}\nfaults: [{at: 5s, " + fault + "}]\n"
+        return lab.run("stop: {" + stop + "}\nnetwork: {latency: 10ms}\nfaults: [{at: 5s, " + fault + "}]\n"
                 + "nodes: {s: {python: server.py, host: s}, c: {" + client + "}}");
     }
 
@@ -57,6 +62,7 @@ class SilentPeersIT {
             keep(2, 1, 3)                      | power-loss: s              | TimeoutError at 9 s
             keep(2, 1, 3)                      | for: 1500ms, power-loss: s | ConnectionResetError at 7 s
             keep(2, 1, 3)                      | partition: {of: all, into: 2} | TimeoutError at 9 s
+            keep(2, 1, 3)                      | for: 9s, partition: {of: all, into: 2} | TimeoutError at 9 s
             keep()                             | power-loss: s              | TimeoutError at 7875 s
             keep()                             | for: 1s, power-loss: s     | ConnectionResetError at 7200 s
             time.sleep(4.975); peer.send(b"x") | for: 2s, power-loss: s     | ConnectionResetError at 8 s
@@ -82,6 +88,15 @@ class SilentPeersIT {
 
         said.assertSays(0);
         assertThat(said.out()).doesNotContain("c: ends with");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause: s", "partition: {of: all, into: 2}"})
+    void aShortFaultDoesNotMakeTheRunWaitForAProbe(String fault) throws IOException {
+        writeClient("keep()");
+
+        run("python: client.py", "for: 1s, may-be-idle: true, " + fault, "when: quiescent")
+                .assertSays(0, "6.000 s of virtual time");
     }
 
     @Tag("proof")

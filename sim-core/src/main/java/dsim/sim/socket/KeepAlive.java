@@ -52,8 +52,8 @@ final class KeepAlive {
     private long dueAt = NEVER;
     private int unanswered;
 
-    /** Whether something may have happened to the connection since the latest probe. */
-    private boolean isSuspect;
+    /** The end of the trouble that was reported since the latest probe. */
+    private long suspectUntil = NEVER;
 
     KeepAlive(Options options, Kernel kernel, Address node, int socket, Connection connection) {
         this.options = options;
@@ -64,11 +64,14 @@ final class KeepAlive {
         this.heardAt = kernel.now();
     }
 
-    void suspect() {
-        isSuspect = true;
-        if (dueAt == NEVER) {
+    /** Starts the timer, unless the trouble ends before the next probe is due. */
+    void suspect(long untilNanos) {
+        suspectUntil = untilNanos;
+        if (dueAt == NEVER && kernel.now() < untilNanos) {
             heardAt = kernel.now() - (kernel.now() - silentSince()) % options.idleNanos;
-            wakeAt(heardAt + options.idleNanos);
+            if (heardAt + options.idleNanos <= untilNanos) {
+                wakeAt(heardAt + options.idleNanos);
+            }
         }
     }
 
@@ -77,9 +80,7 @@ final class KeepAlive {
         if (unanswered > 0) {
             unanswered = 0;
             stop();
-            if (isSuspect) {
-                suspect();
-            }
+            suspect(suspectUntil);
         }
     }
 
@@ -113,7 +114,7 @@ final class KeepAlive {
             connection.onTimeout();
         } else {
             unanswered++;
-            isSuspect = false;
+            suspectUntil = NEVER;
             connection.probe(id());
             wakeAt(kernel.now() + options.intervalNanos);
         }
