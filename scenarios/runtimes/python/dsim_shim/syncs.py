@@ -7,15 +7,16 @@ import mmap
 import os
 import stat as modes
 import sys
+from _io import FileIO
 from os import fsync as real_fsync
 from os import stat
 from typing import Any
 
 from . import channel, disk, reports, scheduler
-from .patching import after_import, extend, replace
+from .patching import after_import, extend, replace, replace_in_c_class
 
 _C_FUNCTIONS = ("fsync", "fdatasync", "msync", "sync", "syncfs", "sync_file_range", "pwritev2")
-_NATIVE_STORES = ("_gdbm", "_dbm", "apsw", "berkeleydb", "duckdb", "leveldb", "lmdb", "plyvel", "rocksdb", "rocksdict")
+_NATIVE_STORES = ("apsw", "berkeleydb", "duckdb", "leveldb", "lmdb", "plyvel", "rocksdb", "rocksdict")
 
 is_on = False
 
@@ -34,7 +35,7 @@ def on_open(descriptor: int, flags: int) -> None:
     if is_on and flags & (os.O_SYNC | os.O_DSYNC):
         _announce("OPEN_SYNCHRONOUS", stat(descriptor).st_ino)
     elif is_on and flags & os.O_TRUNC:
-        _announce("OPEN_TRUNCATING", stat(descriptor).st_ino)
+        _announce("TRUNCATED", stat(descriptor).st_ino)
 
 
 def _fsync(fd: Any) -> None:
@@ -43,6 +44,22 @@ def _fsync(fd: Any) -> None:
         _announce("SYNC", status.st_ino)
     else:
         real_fsync(fd)  # raises the error
+
+
+def _watch_truncations() -> None:
+    real_function, real_method = os.truncate, FileIO.truncate
+
+    def function(path: Any, length: int) -> None:
+        real_function(path, length)
+        _announce("TRUNCATED", stat(path if isinstance(path, int) else disk.to_read(os.fsdecode(path))).st_ino)
+
+    def method(file: FileIO, size: int | None = None) -> int:
+        length = real_method(file, size)
+        _announce("TRUNCATED", stat(file.fileno()).st_ino)
+        return length
+
+    replace(os, truncate=function, ftruncate=function)
+    replace_in_c_class(FileIO, truncate=method)
 
 
 def _watch_mappings() -> None:
@@ -84,6 +101,7 @@ def start() -> None:
     disk.copy_listeners.append(lambda path: _announce("SYNC_AT_ONCE", stat(path).st_ino))
     replace(os, **{name: _fsync for name in ("fsync", "fdatasync") if hasattr(os, name)})
     replace(os, sync=lambda: _announce("SYNC_ALL", 0))
+    _watch_truncations()
     _watch_mappings()
     if hasattr(os, "RWF_SYNC"):
         _watch_pwritev()

@@ -59,7 +59,7 @@ public final class Syncs {
 
     static void onOpen(int descriptor, boolean truncates, boolean writesThrough) {
         if (isOn() && (truncates || writesThrough)) {
-            announce(writesThrough ? "OPEN_SYNCHRONOUS" : "OPEN_TRUNCATING", inode(descriptor));
+            announce(writesThrough ? "OPEN_SYNCHRONOUS" : "TRUNCATED", inode(descriptor));
         }
     }
 
@@ -71,6 +71,19 @@ public final class Syncs {
     @Hook(at = RETURN, of = "java/io/RandomAccessFile.open", withThis = true)
     public static void afterOpening(RandomAccessFile file, String path, int mode) throws IOException {
         onOpen(PrivateField.DESCRIPTOR_NUMBER.getInt(file.getFD()), false, (mode & RWS_OR_RWD) != 0);
+    }
+
+    @Hook(at = RETURN, of = FILES + "truncate|" + UNIX_FILES + "truncate")
+    public static void afterTruncating(FileDescriptor descriptor) {
+        if (isOn()) {
+            announce("TRUNCATED", inode(PrivateField.DESCRIPTOR_NUMBER.getInt(descriptor)));
+        }
+    }
+
+    @Hook(at = CALL, of = "java/io/RandomAccessFile.setLength", in = Hook.PROGRAMS, firstEdition = 5)
+    public static void setLength(RandomAccessFile file, long length) throws IOException {
+        file.setLength(length);
+        afterTruncating(file.getFD());
     }
 
     @Hook(at = ENTRY, of = FILES + "force|" + UNIX_FILES + "force")

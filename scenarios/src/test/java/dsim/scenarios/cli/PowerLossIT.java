@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A power loss takes unsynced data from unchanged programs, and never takes synced data. */
@@ -44,6 +46,10 @@ class PowerLossIT {
                 assert open('given').read().startswith('from the user')
                 append('safe-all'); os.sync()
                 append('given')
+                for i, cut in enumerate((lambda f: f.truncate(0), lambda f: os.ftruncate(f.fileno(), 0),
+                                         lambda f: os.truncate(f.name, 0))):
+                    os.fsync(append(f'safe-cut{i}'))
+                    cut(open(f'safe-cut{i}', 'a'))
                 os.fsync(append('safe-fsync'))
                 append('safe-flag', os.O_DSYNC)
                 mmap.mmap(append('safe-map'), 0).flush()
@@ -69,6 +75,13 @@ class PowerLossIT {
     void everyWayOfSyncingInJavaIsSeen() throws IOException {
         new JavaLab(lab.directory()).program("Main", """
                 new FileOutputStream("careless", true).write(1);
+                var cut = new RandomAccessFile("safe-length", "rw"); cut.write(1); cut.getFD().sync(); cut.setLength(0);
+                cut = new RandomAccessFile("safe-cut", "rw") {
+                    @Override public void setLength(long length) throws IOException { super.setLength(length); }
+                };
+                cut.setLength(1); cut.getFD().sync(); cut.getChannel().truncate(0);
+                var referred = new FileOutputStream("safe-reference", true); referred.write(1);
+                Closeable sync = referred.getFD()::sync; sync.close();
                 var stream = new FileOutputStream("safe-sync", true); stream.write(1); stream.getFD().sync();
                 stream = new FileOutputStream("safe-force", true); stream.write(1); stream.getChannel().force(false);
                 var file = new RandomAccessFile("safe-rwd", "rwd"); file.seek(file.length()); file.write(1);
@@ -94,6 +107,18 @@ class PowerLossIT {
                 faults: [{at: 1s, power-loss: n}, {at: 2s, restart: last-crashed}]
                 expect: [{eventually: {prints: up}, after: crash}]
                 """).assertSays(0, "Nothing was lost", "p.py:3", "ctypes");
+    }
+
+    @EnabledOnOs(OS.LINUX)
+    @Test
+    void aWriteWithRwfSyncIsKeptWithAWarning() throws IOException {
+        lab.write("p.py", """
+                file = os.open('log', os.O_WRONLY | os.O_CREAT)
+                os.pwritev(file, [b'x'], os.path.getsize('log'), os.RWF_SYNC)
+                time.sleep(99)
+                """);
+
+        lab.run("nodes: {n: {python: p.py}}" + losses(4)).assertSays(0, "Nothing was lost", "RWF_SYNC");
     }
 
     @Test

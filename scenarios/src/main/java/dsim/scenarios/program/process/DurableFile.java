@@ -44,8 +44,8 @@ final class DurableFile implements DiskEntry {
     /** Whether a sync still has to be copied. Until then, the whole file counts as safe. */
     private boolean owesCopy;
 
-    /** Whether the file was opened with truncation since it was copied. */
-    boolean wasEmptied;
+    /** The shortest length to which the file was truncated since it was copied. */
+    private long truncatedTo = Long.MAX_VALUE;
 
     /** Whether each write is synced, as with {@code O_SYNC}. */
     boolean writesThrough;
@@ -74,9 +74,20 @@ final class DurableFile implements DiskEntry {
             safe = FileContent.of(file);
             leftAtCopy = leftNanos;
             owesCopy = false;
-            wasEmptied = false;
+            truncatedTo = Long.MAX_VALUE;
         }
         return isDue;
+    }
+
+    void onTruncated() throws IOException {
+        truncatedTo = Math.min(truncatedTo, file.size());
+    }
+
+    /** Makes sure that the bytes that were cut off never return. */
+    void commitTruncation() {
+        if (truncatedTo < safe.size()) {
+            safe = safe.prefix(truncatedTo);
+        }
     }
 
     boolean isAllSafe() {
@@ -84,20 +95,18 @@ final class DurableFile implements DiskEntry {
     }
 
     /** Takes unsynced changes out of the real file, and returns the loss if there is one. */
-    Optional<Unsynced> lose(String name, Kept kept, boolean keepsTruncation, Rng random) throws IOException {
+    Optional<Unsynced> lose(String name, Kept kept, Rng random) throws IOException {
         if (kept == Kept.ALL || isAllSafe()) {
             return Optional.empty();
         }
         FileContent written = FileContent.of(file);
-        boolean isTruncated = wasEmptied && keepsTruncation;
-        FileContent old = isTruncated ? FileContent.EMPTY : safe;
-        NavigableMap<Long, Integer> changes = written.changesSince(old);
-        if (changes.isEmpty() && written.size() == old.size()) {
+        NavigableMap<Long, Integer> changes = written.changesSince(safe);
+        if (changes.isEmpty() && written.size() == safe.size()) {
             return Optional.empty();
         }
-        boolean isTorn = kept == Kept.SOME && !changes.isEmpty() && written.size() >= old.size();
+        boolean isTorn = kept == Kept.SOME && !changes.isEmpty() && written.size() >= safe.size();
         long from = isTorn ? List.copyOf(changes.keySet()).get(random.below(changes.size())) : 0;
-        old.writeTo(file, from);
+        safe.writeTo(file, from);
         long bytes = changes.tailMap(from).values().stream()
                 .mapToLong(Integer::longValue)
                 .sum();

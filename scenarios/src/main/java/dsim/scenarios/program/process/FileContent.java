@@ -38,6 +38,16 @@ final class FileContent {
         return content;
     }
 
+    FileContent prefix(long length) {
+        FileContent prefix = new FileContent(length);
+        blocks.forEach((start, block) -> {
+            if (start < length) {
+                prefix.blocks.put(start, Arrays.copyOf(block, (int) Math.min(block.length, length - start)));
+            }
+        });
+        return prefix;
+    }
+
     long size() {
         return size;
     }

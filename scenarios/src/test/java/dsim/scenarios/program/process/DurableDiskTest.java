@@ -44,10 +44,11 @@ class DurableDiskTest {
         }
 
         long sync(Path path) throws IOException {
-            return disk.announce(
-                    now,
-                    DurableDisk.Call.SYNC,
-                    Files.getAttribute(path, "unix:ino").toString());
+            return announce(DurableDisk.Call.SYNC, path);
+        }
+
+        long announce(DurableDisk.Call call, Path path) throws IOException {
+            return disk.announce(now, call, Files.getAttribute(path, "unix:ino").toString());
         }
 
         List<Unsynced> losePower() {
@@ -92,6 +93,24 @@ class DurableDiskTest {
         Files.move(next, node.file, StandardCopyOption.ATOMIC_MOVE);
         node.losePower();
         return Files.readString(node.file);
+    }
+
+    @Test
+    void truncatedBytesNeverFollowNewBytesAndNeverReturnAfterACommit(@TempDir Path directory) throws IOException {
+        assertThat(outcomes(directory.resolve("late"), node -> rewriteTail(node, 280)))
+                .containsOnly("a 900", "a 100", "ab 512", "ab 900");
+        assertThat(outcomes(directory.resolve("early"), node -> rewriteTail(node, 5_001)))
+                .containsOnly("a 100", "ab 512", "ab 900");
+    }
+
+    /** Returns the letters that survive, without their repetitions, and the length of the file. */
+    private static String rewriteTail(Node node, long millisBeforeLoss) throws IOException {
+        Files.writeString(node.file, "a".repeat(900));
+        node.step(millisBeforeLoss);
+        node.announce(DurableDisk.Call.TRUNCATED, Files.writeString(node.file, "a".repeat(100)));
+        Files.writeString(node.file, "b".repeat(800), APPEND);
+        node.losePower();
+        return Files.readString(node.file).replaceAll("a+", "a").replaceAll("b+", "b") + " " + Files.size(node.file);
     }
 
     @Test

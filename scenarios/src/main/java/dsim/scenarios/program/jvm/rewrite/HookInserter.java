@@ -113,6 +113,9 @@ final class HookInserter {
     }
 
     private Optional<MethodInsnNode> replacement(MethodInsnNode call) {
+        if (call.getOpcode() == Opcodes.INVOKESPECIAL && call.name.equals("setLength")) {
+            return Optional.empty(); // in place of super.setLength, the hook would call the overriding method again
+        }
         boolean isOfThread = call.getOpcode() == Opcodes.INVOKESTATIC
                 && rules.hasTarget(call.name)
                 && inheritsFromThread(call.owner, call);
