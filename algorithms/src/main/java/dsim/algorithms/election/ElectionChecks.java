@@ -138,7 +138,8 @@ public final class ElectionChecks {
                                             + " both lead";
                             };
                         },
-                        leadership -> leadership.holders().stream().skip(count - 1L).findFirst())
+                        leadership ->
+                                leadership.holders().stream().skip(count - 1L).findFirst())
                 .involving(state::holders)
                 .judging("node", state::live);
     }

@@ -153,7 +153,9 @@ public final class HtmlPrinter {
                         .append("</b></p>\n"));
         if (document.status() != Status.NONE && !Headline.hasNoChecks(document)) {
             html.append("<p class=\"verdict ").append(style(document.status())).append("\"><b>");
-            html.append(sign(document.status(), Headline.verdict(document))).append("</b><span>").append(escaped(document.summary()));
+            html.append(sign(document.status(), Headline.verdict(document)))
+                    .append("</b><span>")
+                    .append(escaped(document.summary()));
             html.append("</span></p>\n");
         } else if (answer.isEmpty() && !document.summary().isEmpty()) {
             element("p", document.summary());

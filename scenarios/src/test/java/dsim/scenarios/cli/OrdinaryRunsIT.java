@@ -91,7 +91,9 @@ class OrdinaryRunsIT {
 
     @Test
     void saysThatTheMeansIncludeTheRunsThatAreLeftOut() throws IOException {
-        dsim("sweep --seeds 1..20 --brief", "nodes: {p: {run: bully, count: 4}}, chaos: {kinds: [cut], faults: 1, for: 1s}")
+        dsim(
+                        "sweep --seeds 1..20 --brief",
+                        "nodes: {p: {run: bully, count: 4}}, chaos: {kinds: [cut], faults: 1, for: 1s}")
                 .assertSays(0, "left out", "include all 20 runs");
     }
 

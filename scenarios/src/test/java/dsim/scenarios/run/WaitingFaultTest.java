@@ -143,7 +143,8 @@ class WaitingFaultTest {
 
             assertEquals(Status.PASS, calm.outcome());
             assertEquals(Status.FAIL, hit.outcome());
-            assertEquals(OptionalLong.of(calm.roles().get(0).atNanos()), fault(hit).armedAtNanos());
+            assertEquals(
+                    OptionalLong.of(calm.roles().get(0).atNanos()), fault(hit).armedAtNanos());
         }
     }
 
