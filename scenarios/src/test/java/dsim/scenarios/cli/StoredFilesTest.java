@@ -39,6 +39,7 @@ class StoredFilesTest {
     private static final String FOURTH = "0.3.0";
     private static final String FIFTH = "0.4.0";
     private static final String SIXTH = "0.5.0";
+    private static final String SEVENTH = "0.6.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -49,7 +50,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -92,7 +93,13 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH})
+    @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "new-faults", "arbitrage-three-step-loops"})
+    void ofTheSeventhReleaseReplayAsIdentical(String name) {
+        shell.run("replay", SEVENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -102,7 +109,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
