@@ -47,18 +47,22 @@ def _fsync(fd: Any) -> None:
 
 
 def _watch_truncations() -> None:
-    real_function, real_method = os.truncate, FileIO.truncate
+    real_truncate, real_ftruncate, real_method = os.truncate, os.ftruncate, FileIO.truncate
 
-    def function(path: Any, length: int) -> None:
-        real_function(path, length)
+    def truncate(path: Any, length: int) -> None:
+        real_truncate(path, length)
         _announce("TRUNCATED", stat(path if isinstance(path, int) else disk.to_read(os.fsdecode(path))).st_ino)
+
+    def ftruncate(fd: int, length: int) -> None:
+        real_ftruncate(fd, length)
+        _announce("TRUNCATED", stat(fd).st_ino)
 
     def method(file: FileIO, size: int | None = None) -> int:
         length = real_method(file, size)
         _announce("TRUNCATED", stat(file.fileno()).st_ino)
         return length
 
-    replace(os, truncate=function, ftruncate=function)
+    replace(os, truncate=truncate, ftruncate=ftruncate)
     replace_in_c_class(FileIO, truncate=method)
 
 

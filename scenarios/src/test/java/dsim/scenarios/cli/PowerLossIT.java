@@ -121,6 +121,19 @@ class PowerLossIT {
         lab.run("nodes: {n: {python: p.py}}" + losses(4)).assertSays(0, "Nothing was lost", "RWF_SYNC");
     }
 
+    @EnabledOnOs(OS.LINUX)
+    @Test
+    void aFileInMemoryCanBeResized() throws IOException {
+        lab.write("p.py", """
+                file = os.memfd_create('buffer')
+                os.ftruncate(file, 5)
+                assert os.read(file, 9) == bytes(5)
+                time.sleep(99)
+                """);
+
+        lab.run("nodes: {n: {python: p.py}}" + losses(1)).assertSays(0, "Nothing was lost");
+    }
+
     @Test
     void conditionsSharedDisksAndExplorationAreRefused() throws IOException {
         lab.write("p.py", "time.sleep(99)");
