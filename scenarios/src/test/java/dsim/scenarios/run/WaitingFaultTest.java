@@ -150,10 +150,13 @@ class WaitingFaultTest {
 
     @Test
     void hasLeaderMeansRaftBesideAnElection() {
-        String both = RAFT.replace("{n:", "{p: {run: bully, count: 2}, n:");
-        Scenario scenario = Scenario.parse(both + "faults: [{at: 1s, crash: p}]\nexpect: [{finally: has-leader}]");
+        for (String election : List.of("bully", "ring", "chang-roberts", "gcd-bully")) {
+            String server = election.equals("gcd-bully") ? "gcd: {run: gcd}, " : "";
+            String both = RAFT.replace("{n:", "{" + server + "p: {run: " + election + ", count: 2}, n:");
+            Scenario scenario = Scenario.parse(both + "faults: [{at: 1s, crash: p}]\nexpect: [{finally: has-leader}]");
 
-        assertEquals(Status.PASS, ScenarioRun.of(scenario).outcome());
+            assertEquals(Status.PASS, ScenarioRun.of(scenario).outcome(), election);
+        }
     }
 
     @Test
