@@ -293,6 +293,7 @@ public record GradeReport(
             sections.add(varied(List.of(mark)));
         }
         sections.addAll(failure);
+        // The printers recognize a report of marks by this fact, and then say "open" instead of "vacuous".
         sections.add(Facts.of("", "", new Facts.Fact("studentGroups", "", groups(List.of(mark), Submission::groups))));
         String why = why(mark);
         return Document.of(
@@ -303,8 +304,7 @@ public record GradeReport(
                             case PASSED ->
                                 "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
                                         + (why.isEmpty() ? "" : ", but a program " + why);
-                            case OPEN -> "open: " + why;
-                            case FAILED -> why;
+                            case OPEN, FAILED -> why;
                         },
                 sections);
     }

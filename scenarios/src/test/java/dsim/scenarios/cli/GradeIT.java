@@ -56,7 +56,9 @@ class GradeIT {
                         "OPEN 2 of 4 students passed, 2 open");
         lab.write("pol/a.py", "print('ready'); stuck = random.random() < 0.5\nwhile stuck: time.sleep(1)");
         lab.write("uma/a.py", "print('Usage:\\n  a.py PORT')");
-        lab.dsim("grade s.yaml pol uma --seeds 1..8").assertSays(5, "p may hang", "uma open did not start");
+        lab.dsim("grade s.yaml pol uma --seeds 1..8 --html m.html")
+                .assertSays(5, "p may hang", "uma open did not start");
+        assertTrue(Files.readString(lab.directory().resolve("m-uma.html")).contains("open</b><span>did not start"));
         lab.dsim("hunt s.yaml --seeds 1..8 --set nodes.p.folder=hal")
                 .assertSays(5, " vacuous, 0 failed", "p hangs", "-open.yaml --narrate");
     }
