@@ -91,12 +91,32 @@ class SilentPeersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pause: s", "partition: {of: all, into: 2}"})
+    @ValueSource(
+            strings = {
+                "for: 1s, pause: s",
+                "for: 1s, partition: {of: all, into: 2}",
+                "partition: {of: all, into: 2}}, {at: 6s, heal: all"
+            })
     void aShortFaultDoesNotMakeTheRunWaitForAProbe(String fault) throws IOException {
         writeClient("keep()");
 
-        run("python: client.py", "for: 1s, may-be-idle: true, " + fault, "when: quiescent")
+        run("python: client.py", "may-be-idle: true, " + fault, "when: quiescent")
                 .assertSays(0, "6.000 s of virtual time");
+    }
+
+    @Test
+    void aPowerLossElsewhereDoesNotMakeTheRunWaitForAProbe() throws IOException {
+        writeClient("keep()");
+
+        run("python: client.py}, other: {python: server.py, host: other", "power-loss: other", "when: quiescent")
+                .assertSays(0, " 5.000 s of virtual time");
+    }
+
+    @Test
+    void keepAliveNoticesAPowerLossDuringTheHandshake() throws IOException {
+        writeClient("keep(2, 1, 3)");
+
+        run("python: client.py, start: {at: 4985ms}", "power-loss: s").assertSays(0, "ends with TimeoutError at 5 s");
     }
 
     @Tag("proof")

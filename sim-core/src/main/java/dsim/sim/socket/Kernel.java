@@ -16,6 +16,9 @@ public interface Kernel {
     /** True time since the run began, in nanoseconds. */
     long now();
 
+    /** Whether a node has lost power, and has not restarted yet. */
+    boolean isWithoutPower(Address node);
+
     /**
      * Schedules a task at a node.
      *
