@@ -21,7 +21,7 @@ WRITABLE_DEVICES = ("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/
 _DEVICES = ("/dev/", "/proc/", "/sys/")
 
 _RESOLVER_FILES = ("/etc/hosts", "/etc/resolv.conf")
-"""Since edition 5, dsim writes these files for each disk, with the host names of the scenario."""
+"""With RESOLVER_FILES, dsim writes these files for each disk, with the host names of the scenario."""
 
 Inode = tuple[int, int]
 

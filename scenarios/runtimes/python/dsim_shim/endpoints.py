@@ -12,7 +12,7 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from . import channel, names
+from . import channel, edition, names
 from .names import Address
 
 FIRST_DESCRIPTOR = 500
@@ -41,11 +41,6 @@ KEEP_ALIVE_OPTIONS = (
     (_socket.IPPROTO_TCP, _socket.TCP_KEEPINTVL),
     (_socket.IPPROTO_TCP, _socket.TCP_KEEPCNT),
 )
-
-has_keep_alive = False
-
-is_edition_4 = False
-"""Whether the buffer of datagrams can fill, and a connection has all options of its listener."""
 
 descriptors: dict[int, Endpoint] = {}
 
@@ -159,7 +154,7 @@ class Endpoint:
         return BUFFER_OPTION_MAX if size < 0 else min(max(1, size), BUFFER_OPTION_MAX)
 
     def has_limits(self) -> bool:
-        return has_buffers or (is_edition_4 and self.kind == SOCK_DGRAM)
+        return has_buffers or (edition.has("LINUX_RECEIVE_BUFFERS") and self.kind == SOCK_DGRAM)
 
     def report_buffers(self) -> None:
         sizes = self._asked_size(SO_SNDBUF), self._asked_size(SO_RCVBUF)
@@ -168,7 +163,7 @@ class Endpoint:
             channel.send("buffers", self.number, *sizes)
 
     def report_keep_alive(self) -> None:
-        if has_keep_alive and self.number and KEEP_ALIVE_OPTIONS[0] in self.options:
+        if edition.has("TCP_KEEP_ALIVE") and self.number and KEEP_ALIVE_OPTIONS[0] in self.options:
             values = (self.options.get(option, 0) for option in KEEP_ALIVE_OPTIONS)
             numbers = (each if isinstance(each, int) else int.from_bytes(each[:4], sys.byteorder) for each in values)
             channel.send("keepalive", self.number, *(min(abs(number), 32767) for number in numbers))
@@ -322,7 +317,7 @@ class Endpoint:
         accepted = _bound[int(number)] = Endpoint(self.family, SOCK_STREAM)
         accepted.number = int(number)
         accepted.local, accepted.remote = (local_ip, self.local[1]), (remote_ip, int(remote_port))
-        if is_edition_4:
+        if edition.has("INHERITED_SOCKET_OPTIONS"):
             accepted.options = dict(self.options)
         elif has_buffers:
             accepted.options = {key: self.options[key] for key in BUFFER_OPTIONS if key in self.options}
@@ -342,7 +337,7 @@ class Endpoint:
 
     def release_datagram(self, size: int) -> None:
         """Makes room in the receive buffer."""
-        if is_edition_4:
+        if edition.has("LINUX_RECEIVE_BUFFERS"):
             channel.send("consumed", self.number, size)
 
     def _takes_datagram(self, ip: str, port: int, to_ip: str) -> bool:

@@ -22,6 +22,7 @@ from . import (
     debugging,
     descriptors,
     disk,
+    edition,
     endpoints,
     entropy,
     files,
@@ -36,7 +37,6 @@ from . import (
     reports,
     scheduler,
     signals,
-    slack,
     stuck,
     syncs,
     terminal,
@@ -83,6 +83,7 @@ def _report_threads() -> NoReturn:
 
 
 def _prepare(setup: dict[str, Any]) -> None:
+    edition.start(setup["behaviours"])
     if setup["debugged"]:
         debugging.attach()
     with contextlib.suppress(ValueError):  # the user has a lower limit
@@ -101,24 +102,20 @@ def _prepare(setup: dict[str, Any]) -> None:
     scheduler.start(int(setup["seed"]), _on_idle)
     identity.start(int(setup["seed"]))
     entropy.start(int(setup["seed"]) + 1)
-    since_edition_3 = setup["edition"] >= 3
-    preemption.start(
-        int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"], stays_away=since_edition_3
-    )
+    preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"])
     processes.start(setup["stacks"], _idle, signals.deliver)
     for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
         module.start()
-    if since_edition_3:
+    if edition.has("CONSOLE"):
         console.start()
+    if edition.has("DESCRIPTOR_LIMIT"):
         descriptors.start_limit()
-        slack.is_on = True
-    if setup["edition"] >= 4:
-        stuck.start(setup["edition"])
-        endpoints.is_edition_4 = True
+    if edition.has("STUCK_THREADS"):
+        stuck.start()
+    if edition.has("SKIPPED_BREAKPOINTS"):
         debugging.start()
-    if setup["edition"] >= 5:
+    if edition.has("GRPC"):
         grpc_import.start()
-        endpoints.has_keep_alive = True
     if syncs.is_on:
         syncs.start()
 

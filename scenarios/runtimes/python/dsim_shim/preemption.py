@@ -19,7 +19,7 @@ from importlib.machinery import PathFinder
 from types import FrameType
 from typing import Any
 
-from . import channel, reports, scheduler
+from . import channel, edition, reports, scheduler
 
 SHARES = (0.02, 0.1, 0.3)
 """The shares of armed places. With a small one, a long program has budget left for its rare places."""
@@ -41,7 +41,6 @@ is_on = False
 _HOOK = "__dsim_switch__"
 _seed = 0
 _share = 0.0
-_stays_away = False
 _lines: frozenset[str] = frozenset()
 _libraries: tuple[str, ...] = ()
 _budget = float(LONGEST_STALL)
@@ -116,7 +115,7 @@ def covers(module: str) -> bool:
 
 
 def _visit(key: int, value: object = None) -> object:
-    if len(scheduler.tasks) > 1 or (_stays_away and scheduler.current.multiplexes):
+    if len(scheduler.tasks) > 1 or (edition.has("LONG_PREEMPTIONS") and scheduler.current.multiplexes):
         if key not in _places:
             _places[key] = _arm(key)
         if place := _places[key]:
@@ -152,7 +151,7 @@ def _stall(place: _Place) -> None:
     if longest <= _budget:
         channel.send("preempted", reports.portable(place.line), len(scheduler.tasks))
         _budget -= longest
-        turns = TURNS[int(place.draws.random() * len(TURNS))] if _stays_away else 1
+        turns = TURNS[int(place.draws.random() * len(TURNS))] if edition.has("LONG_PREEMPTIONS") else 1
         scheduler.wait(lambda: scheduler.switches - switches >= turns, longest / 1e9)
         _budget += max(0, longest - (scheduler.now - began))
     elif any(task is not scheduler.current and task.is_ready() for task in scheduler.tasks):
@@ -160,10 +159,10 @@ def _stall(place: _Place) -> None:
         scheduler.let_others_run()
 
 
-def start(seed: int, lines: list[str], *, is_preemptive: bool, stays_away: bool) -> None:
+def start(seed: int, lines: list[str], *, is_preemptive: bool) -> None:
     """With lines, only the armed places on them stop a thread."""
-    global is_on, _seed, _share, _lines, _stays_away
-    is_on, _seed, _lines, _stays_away = is_preemptive, seed, frozenset(lines), stays_away
+    global is_on, _seed, _share, _lines
+    is_on, _seed, _lines = is_preemptive, seed, frozenset(lines)
     _share = SHARES[seed % len(SHARES)]
     if is_on:
         vars(builtins)[_HOOK] = _visit

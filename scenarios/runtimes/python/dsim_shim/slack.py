@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import sys
 
-from . import channel, reports, scheduler
+from . import channel, edition, reports, scheduler
 
 SHORT_SECONDS = 0.01
 """Other waits are exact."""
@@ -17,8 +17,6 @@ LONGEST_SECONDS = 0.1
 
 SHARE = 0.1
 """A wait takes at most this share of the time since the last message or line, so no period grows by more."""
-
-is_on = False
 
 _activity = 0
 _active_at = 0
@@ -39,7 +37,7 @@ def added_to(seconds: float) -> float:
         _activity, _active_at = channel.activity, scheduler.now
     longer = min(LONGEST_SECONDS, SHARE * (scheduler.now - _active_at) / 1e9)
     has_read_clock = scheduler.now > scheduler.step_time
-    if is_on and seconds < min(longer, SHORT_SECONDS) and has_read_clock and _is_own_loop():
+    if edition.has("TIMER_SLACK") and seconds < min(longer, SHORT_SECONDS) and has_read_clock and _is_own_loop():
         reports.warn("polling loop: to keep the run fast, its timeouts expire up to 100 ms late")
         return longer
     return seconds

@@ -6,7 +6,7 @@ import _socket
 import functools
 import sys
 
-from . import channel, endpoints, reports
+from . import channel, edition, endpoints, reports
 
 _PREFIXES = {
     _socket.SOL_SOCKET: "SO_",
@@ -50,10 +50,10 @@ def _has_no_effect(name: str, value: int | bytes) -> bool:
 
 
 def on_set(level: int, option: int, value: int | bytes) -> None:
-    if endpoints.has_keep_alive and (level, option) in endpoints.KEEP_ALIVE_OPTIONS:
+    if edition.has("TCP_KEEP_ALIVE") and (level, option) in endpoints.KEEP_ALIVE_OPTIONS:
         return
     name = _name(level, option)
-    if endpoints.is_edition_4 and name not in _warned and not _has_no_effect(name, value):
+    if edition.has("SOCKET_OPTION_WARNINGS") and name not in _warned and not _has_no_effect(name, value):
         _warned.add(name)
         where = reports.place(sys._getframe()) or reports.LIBRARY
         channel.send("warning", reports.portable(f"{where}: the socket option {name} is not simulated"))

@@ -1,7 +1,7 @@
 """Reports deadlocks, the threads that still wait for a lock at the end, and the pools whose tasks get no worker.
 
 Any thread may release a `Lock`, even inside `with`. So a cycle is certain only if each of its locks is an `RLock`.
-Any other cycle counts if it lasts until the end of the run. Edition 4 also took a lock inside `with` as certain.
+Any other cycle counts if it lasts until the end of the run.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ import sys
 import traceback
 from typing import Any
 
-from . import channel, reports, scheduler, threads
+from . import channel, edition, reports, scheduler, threads
 from .patching import after_import, replace
 from .scheduler import Task
 
@@ -21,8 +21,6 @@ STARVED_NANOS = 1_000_000_000
 _WORKERS = {("concurrent.futures.thread", "_worker"): "work_queue", ("multiprocessing.pool", "worker"): "inqueue"}
 """The functions that workers of pools run, with the variable that has their queue."""
 
-_is_on = False
-_is_edition_4 = False
 _reported: set[Task] = set()
 
 
@@ -40,14 +38,14 @@ def _awaited(task: Task, *, is_final: bool) -> Task | None:
     if task is scheduler.main and not is_final and signal.getitimer(signal.ITIMER_REAL)[0]:
         return None  # the handler of the alarm may raise an exception
     holder: Task = wanted._holder
-    if wanted._is_scoped and (is_final or wanted._is_reentrant or _is_edition_4):
+    if wanted._is_scoped and (is_final or wanted._is_reentrant or not edition.has("RECOVERABLE_DEADLOCKS")):
         return holder
     if not is_final:
         return None
     if wanted._is_signal:
         # Another thread has released this lock before. It gets twice as long as it has ever needed to do so again.
         is_overdue = scheduler.step_time - wanted._wanted_since > 2 * wanted._longest_wait
-        return holder if is_overdue and holder is not task and not _is_edition_4 else None
+        return holder if is_overdue and holder is not task and edition.has("RECOVERABLE_DEADLOCKS") else None
     # A thread that takes a new lock twice may be waiting for its first signal.
     return None if holder is task and not wanted._is_mutex and any(map(threads.may_run, scheduler.tasks)) else holder
 
@@ -68,7 +66,7 @@ def _report_deadlocks(*, is_final: bool, is_exit: bool = False) -> None:
             task = _awaited(task, is_final=is_final)
         if task and task in path:
             cycle = path[path.index(task) :]
-            if _is_edition_4 or not (is_exit and _is_idle(cycle)):
+            if not (edition.has("RECOVERABLE_DEADLOCKS") and is_exit and _is_idle(cycle)):
                 _report(cycle)
 
 
@@ -98,13 +96,13 @@ def _report_pools() -> None:
 
 def on_idle() -> None:
     """Called when all threads wait."""
-    if _is_on and any(getattr(task.wanted, "_is_scoped", False) for task in scheduler.tasks):
+    if edition.has("STUCK_THREADS") and any(getattr(task.wanted, "_is_scoped", False) for task in scheduler.tasks):
         _report_deadlocks(is_final=False)
 
 
 def on_end(*, is_exit: bool = False) -> None:
     """Called at the end of the run or of the process."""
-    if not _is_on:
+    if not edition.has("STUCK_THREADS"):
         return
     _report_deadlocks(is_final=True, is_exit=is_exit)
     for task in scheduler.tasks:
@@ -125,7 +123,5 @@ def _time_queues(queue: Any) -> None:
     replace(queue._PySimpleQueue, get=timed_get)
 
 
-def start(edition: int) -> None:
-    global _is_on, _is_edition_4
-    _is_on, _is_edition_4 = True, edition == 4
+def start() -> None:
     after_import("queue", _time_queues)

@@ -13,7 +13,7 @@ public final class Edition {
         number = edition;
     }
 
-    public static boolean isAtLeast(int edition) {
-        return number >= edition;
+    public static boolean has(Behaviour behaviour) {
+        return behaviour.isIn(number);
     }
 }

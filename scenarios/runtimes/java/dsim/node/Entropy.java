@@ -21,7 +21,7 @@ public final class Entropy {
     public static void start(long seed) {
         choices = mix(seed);
         draws = mix(~seed);
-        if (Edition.isAtLeast(4)) {
+        if (Edition.has(Behaviour.SEEDED_IDENTITY_HASHES)) {
             return;
         }
         processId = 1000 + choice(30_000);

@@ -79,13 +79,13 @@ public final class StuckThreads {
         }
         recovers |= !undecided.containsAll(suspects);
         suspects = undecided;
-        if (Edition.isAtLeast(5)) {
+        if (Edition.has(Behaviour.RECOVERABLE_DEADLOCKS)) {
             RECOVERIES.update(suspects);
         }
     }
 
     private static boolean mayRecover(List<Task> cycle) {
-        return Edition.isAtLeast(5) ? RECOVERIES.isExpectedFor(cycle) : recovers;
+        return Edition.has(Behaviour.RECOVERABLE_DEADLOCKS) ? RECOVERIES.isExpectedFor(cycle) : recovers;
     }
 
     private static void report(List<Task> cycle) {

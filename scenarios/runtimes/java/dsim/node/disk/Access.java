@@ -1,5 +1,6 @@
 package dsim.node.disk;
 
+import dsim.node.Behaviour;
 import dsim.node.Channel;
 import dsim.node.Edition;
 import dsim.node.Reports;
@@ -59,7 +60,7 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
         } else if (path.equals("/dev/stdin") || path.equals("/dev/tty") || path.startsWith("/dev/fd/")) {
             throw Reports.unsupported("reading " + path + " in the place of System.in");
         } else if (Disk.apply(disk -> disk.isInput(real))) {
-            if (!Edition.isAtLeast(4)) {
+            if (!Edition.has(Behaviour.PORTABLE_JVM)) {
                 Channel.sendDeferred();
             }
             Channel.sendAhead("read", Channel.encode(path));

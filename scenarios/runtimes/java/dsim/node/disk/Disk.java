@@ -2,6 +2,7 @@ package dsim.node.disk;
 
 import static java.util.Objects.requireNonNull;
 
+import dsim.node.Behaviour;
 import dsim.node.Clock;
 import dsim.node.Edition;
 import dsim.node.Reports;
@@ -146,11 +147,11 @@ public final class Disk {
 
     /** The name of a file in reports, which is the same wherever the folder is. */
     String nameOf(String given, Path absolute) {
-        boolean isFourth = Edition.isAtLeast(4);
-        if (absolute.startsWith(cwd) || absolute.startsWith(folder) || isFourth && !given.startsWith("/")) {
+        boolean isPortable = Edition.has(Behaviour.PORTABLE_JVM);
+        if (absolute.startsWith(cwd) || absolute.startsWith(folder) || isPortable && !given.startsWith("/")) {
             return cwd.relativize(absolute).toString();
         }
-        return (isFourth ? Path.of(given).normalize() : absolute).toString();
+        return (isPortable ? Path.of(given).normalize() : absolute).toString();
     }
 
     private static boolean isDevice(Path path) {
@@ -161,7 +162,7 @@ public final class Disk {
 
     /** Whether dsim has written the file for this node, with the host names of the scenario. */
     private static boolean isResolverFile(String path) {
-        return Edition.isAtLeast(5) && (path.equals("/etc/hosts") || path.equals("/etc/resolv.conf"));
+        return Edition.has(Behaviour.RESOLVER_FILES) && (path.equals("/etc/hosts") || path.equals("/etc/resolv.conf"));
     }
 
     private Path viewOf(Path absolute) {
@@ -178,7 +179,7 @@ public final class Disk {
         if (isDevice(absolute)
                 || absolute.startsWith(jdk)
                 || absolute.startsWith(top)
-                || !Edition.isAtLeast(4) && absolute.startsWith(cache)) {
+                || !Edition.has(Behaviour.PORTABLE_JVM) && absolute.startsWith(cache)) {
             return absolute;
         }
         Path view = viewOf(absolute);
@@ -215,7 +216,7 @@ public final class Disk {
 
     /** The file to open for reading a file of the user: a copy that becomes the node's at its first change, which the reader then sees. */
     Path toOpen(Path real) throws IOException {
-        if (!Edition.isAtLeast(4)
+        if (!Edition.has(Behaviour.READERS_SEE_CHANGES)
                 || real.toString().endsWith(".jar")
                 || real.toString().endsWith(".class")
                 || !isInput(real)

@@ -1,5 +1,6 @@
 package dsim.node.net;
 
+import dsim.node.Behaviour;
 import dsim.node.Channel;
 import dsim.node.Edition;
 import java.io.IOException;
@@ -22,9 +23,6 @@ public abstract class Endpoint extends Descriptor {
     private static final Map<Integer, Endpoint> BOUND = new TreeMap<>();
 
     private static int lastNumber;
-
-    /** Whether the buffer of datagrams can fill, and options that are not simulated get a warning. */
-    static boolean isEdition4;
 
     final Map<SocketOption<?>, Object> options = new HashMap<>();
 
@@ -51,10 +49,6 @@ public abstract class Endpoint extends Descriptor {
 
     /** Applies an event of dsim: its name, the number of this socket, and further words. */
     abstract void on(String[] event);
-
-    public static void startEdition4() {
-        isEdition4 = true;
-    }
 
     public static void onEvent(String[] event) {
         Endpoint target = BOUND.get(Integer.valueOf(event[1]));
@@ -130,14 +124,14 @@ public abstract class Endpoint extends Descriptor {
     final void onBuffersChanged() {
         Object send = options.getOrDefault(StandardSocketOptions.SO_SNDBUF, 0);
         Object receive = options.getOrDefault(StandardSocketOptions.SO_RCVBUF, 0);
-        if (number != 0 && !(send.equals(0) && receive.equals(0)) && (isEdition4 || this instanceof TcpSocket)) {
+        if (number != 0 && !(send.equals(0) && receive.equals(0)) && (Edition.has(Behaviour.LINUX_RECEIVE_BUFFERS) || this instanceof TcpSocket)) {
             Channel.send("buffers", number, send, receive);
         }
     }
 
     /** Tells dsim the options of keep-alive, if the socket is bound and the program has turned it on or off. */
     final void onKeepAliveChanged() {
-        if (Edition.isAtLeast(5) && number != 0 && !option("SO_KEEPALIVE").equals(0)) {
+        if (Edition.has(Behaviour.TCP_KEEP_ALIVE) && number != 0 && !option("SO_KEEPALIVE").equals(0)) {
             Channel.send(
                     "keepalive",
                     number,

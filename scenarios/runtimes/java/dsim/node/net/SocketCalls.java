@@ -3,6 +3,7 @@ package dsim.node.net;
 import static dsim.node.Hook.Place.BODY;
 import static java.util.Objects.requireNonNull;
 
+import dsim.node.Behaviour;
 import dsim.node.Edition;
 import dsim.node.Hook;
 import dsim.node.PrivateField;
@@ -146,9 +147,9 @@ public final class SocketCalls {
             case "SO_RCVBUF" -> isStream ? RECEIVE_BUFFER_BYTES : DATAGRAM_BUFFER_BYTES;
             case "SO_SNDBUF" -> isStream ? SEND_BUFFER_BYTES : DATAGRAM_BUFFER_BYTES;
             case "SO_LINGER" -> -1;
-            case "TCP_KEEPIDLE" -> Edition.isAtLeast(5) ? 7200 : 0;
-            case "TCP_KEEPINTERVAL" -> Edition.isAtLeast(5) ? 75 : 0;
-            case "TCP_KEEPCOUNT" -> Edition.isAtLeast(5) ? 9 : 0;
+            case "TCP_KEEPIDLE" -> Edition.has(Behaviour.TCP_KEEP_ALIVE) ? 7200 : 0;
+            case "TCP_KEEPINTERVAL" -> Edition.has(Behaviour.TCP_KEEP_ALIVE) ? 75 : 0;
+            case "TCP_KEEPCOUNT" -> Edition.has(Behaviour.TCP_KEEP_ALIVE) ? 9 : 0;
             case "IP_MULTICAST_TTL" -> 1;
             case "IP_MULTICAST_LOOP" -> true;
             default -> option.type() == Boolean.class ? false : 0;

@@ -1,5 +1,6 @@
 package dsim.node.net;
 
+import dsim.node.Behaviour;
 import dsim.node.Edition;
 import dsim.node.Reports;
 import java.net.SocketOption;
@@ -10,7 +11,7 @@ final class SocketOptions {
     private SocketOptions() {}
 
     static void onSet(SocketOption<?> option, Object value) {
-        if (Endpoint.isEdition4 && !isSilent(option.name(), value)) {
+        if (Edition.has(Behaviour.SOCKET_OPTION_WARNINGS) && !isSilent(option.name(), value)) {
             Reports.warn(option.name(), "the socket option " + option.name() + " is not simulated");
         }
     }
@@ -20,7 +21,7 @@ final class SocketOptions {
         return switch (name) {
             case "SO_BROADCAST", "SO_RCVBUF", "SO_REUSEADDR", "SO_REUSEPORT", "SO_SNDBUF" -> true;
             case "SO_KEEPALIVE", "SO_OOBINLINE", "TCP_NODELAY", "TCP_QUICKACK", "IP_MULTICAST_TTL", "IP_TOS" -> true;
-            case "TCP_KEEPIDLE", "TCP_KEEPINTERVAL", "TCP_KEEPCOUNT" -> Edition.isAtLeast(5);
+            case "TCP_KEEPIDLE", "TCP_KEEPINTERVAL", "TCP_KEEPCOUNT" -> Edition.has(Behaviour.TCP_KEEP_ALIVE);
             case "SO_LINGER" -> (Integer) value <= 0;
             case "IP_MULTICAST_LOOP" -> value.equals(true);
             default -> value.equals(false);

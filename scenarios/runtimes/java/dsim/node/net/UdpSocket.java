@@ -2,7 +2,9 @@ package dsim.node.net;
 
 import static java.util.Objects.requireNonNull;
 
+import dsim.node.Behaviour;
 import dsim.node.Channel;
+import dsim.node.Edition;
 import dsim.node.NativeBytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +55,7 @@ final class UdpSocket extends Endpoint {
 
     /** Makes room in the receive buffer. */
     private void release(int datagramBytes) {
-        if (isEdition4) {
+        if (Edition.has(Behaviour.LINUX_RECEIVE_BUFFERS)) {
             Channel.send("consumed", number, datagramBytes);
         }
     }

@@ -4,6 +4,7 @@ import static dsim.node.Hook.Place.BODY;
 import static dsim.node.Hook.Place.ENTRY;
 
 import dsim.node.AgentThreads;
+import dsim.node.Behaviour;
 import dsim.node.Channel;
 import dsim.node.Clock;
 import dsim.node.Edition;
@@ -57,10 +58,11 @@ public final class Node {
         Scheduler.start(Node::idle);
         Entropy.start(setup.number("seed"));
         Clock.start(setup.number("started"));
-        if (Edition.isAtLeast(4)) {
+        if (Edition.has(Behaviour.PORTABLE_JVM)) {
             Machine.start(setup);
-            StuckThreads.start();
-            Endpoint.startEdition4();
+}
+if (Edition.has(Behaviour.STUCK_THREADS)) {
+StuckThreads.start();
         }
         if (setup.isTrue("preemptive")) {
             Switches.start(setup.number("seed"), setup.list("switches"));

@@ -2,6 +2,7 @@ package dsim.scenarios.program;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import dsim.node.Behaviour;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class IdleRules {
         matched.add(rule);
         idle.keySet()
                 .removeIf(each -> each.rule.equals(rule)
-                        && (each.group.equals(group) || edition != ProgramSettings.Edition.FIRST));
+                        && (each.group.equals(group) || edition.has(Behaviour.RULES_MATCH_IN_ANY_GROUP)));
     }
 
     void onMiss(String group, WatchRule rule, String line) {

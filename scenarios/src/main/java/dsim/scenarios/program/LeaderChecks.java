@@ -5,6 +5,7 @@ import dsim.algorithm.Deployment;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;
+import dsim.node.Behaviour;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,11 +17,11 @@ final class LeaderChecks {
     private LeaderChecks() {}
 
     static Condition agreed(Leaders state, ProgramSettings.Edition edition) {
-        Predicate<Leaders> isSettled = leaders -> edition != ProgramSettings.Edition.FIRST && leaders.haveAllExited();
+        Predicate<Leaders> isSettled = leaders -> edition.has(Behaviour.LEADER_AT_EXIT) && leaders.haveAllExited();
         Function<Leaders, Optional<Leaders.Objection>> objection = leaders -> isSettled.test(leaders)
                 ? leaders.objectionAtExit()
                 : leaders.objection()
-                        .or(() -> edition.isAtLeast(ProgramSettings.Edition.THIRD)
+                        .or(() -> edition.has(Behaviour.OUTDATED_FOLLOWERS)
                                 ? leaders.outdatedFollower()
                                 : Optional.empty());
         Condition agreed = Condition.reading(
@@ -38,7 +39,7 @@ final class LeaderChecks {
                                                         : ", but is alone")
                                                 : ", and all live nodes know it")),
                 leaders -> objection.apply(leaders).map(Leaders.Objection::node));
-        return edition.isAtLeast(ProgramSettings.Edition.FOURTH)
+        return edition.has(Behaviour.COUNTED_EVIDENCE)
                 ? agreed.judging("node", () -> state.voters() > 1 || state.hasFollowerTakenOver() ? state.voters() : 0)
                         .advising("Add a node, so that at least two are running")
                 : agreed;
@@ -66,7 +67,7 @@ final class LeaderChecks {
                 .mapToLong(config -> config.handover().toNanos())
                 .max()
                 .orElse(run.config().handover().toNanos());
-        return new AtMostOne(leaders, handover, run.config().edition().isAtLeast(ProgramSettings.Edition.THIRD))
+        return new AtMostOne(leaders, handover, run.config().edition().has(Behaviour.COUNTED_LEADERSHIPS))
                 .advising("Run until a node leads, and make sure that a rule with 'leader' matches its line");
     }
 

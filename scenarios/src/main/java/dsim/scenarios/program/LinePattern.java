@@ -2,6 +2,7 @@ package dsim.scenarios.program;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import dsim.node.Behaviour;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -38,7 +39,7 @@ public final class LinePattern {
 
     /** This pattern as an edition applies it. */
     LinePattern in(ProgramSettings.Edition edition) {
-        return new LinePattern(text, pattern, syntaxError, edition == ProgramSettings.Edition.FIRST);
+        return new LinePattern(text, pattern, syntaxError, !edition.has(Behaviour.LOOSE_SPACES));
     }
 
     /** Why the text is no regular expression, and what to write instead. */

@@ -10,6 +10,7 @@ import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.check.Trigger;
 import dsim.document.Numbers;
+import dsim.node.Behaviour;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
@@ -92,7 +93,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                 onLine(
                         event.node(),
                         output instanceof ProgramObservation.Logged logged
-                                        && edition.isAtLeast(ProgramSettings.Edition.THIRD)
+                                        && edition.has(Behaviour.COPIED_LINES_COUNT_ONCE)
                                 ? logged.file()
                                 : "",
                         output.line());
@@ -141,7 +142,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         @Override
         public Optional<Judged> judged() {
             return Optional.of(new Judged(lines, "line"))
-                    .filter(any -> edition.isAtLeast(ProgramSettings.Edition.FOURTH));
+                    .filter(any -> edition.has(Behaviour.COUNTED_EVIDENCE));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dsim.scenarios.program;
 
+import dsim.node.Behaviour;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -33,7 +34,7 @@ public enum Variation {
     public boolean concerns(ProgramSettings group) {
         return this != HASH
                 || group.language() == Language.PYTHON
-                || group.edition().isAtLeast(ProgramSettings.Edition.FOURTH);
+                || group.edition().has(Behaviour.SEEDED_IDENTITY_HASHES);
     }
 
     /** Names some variations, such as {@code thread switches, hash() in each process}. */

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import dsim.actor.Observation;
 import dsim.check.Operation;
 import dsim.check.Property;
+import dsim.node.Behaviour;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -79,7 +80,7 @@ public final class Watch {
      * @param file empty for the terminal
      */
     public void onLine(String file, String line) {
-        String output = config.edition().isAtLeast(ProgramSettings.Edition.THIRD) ? file : "";
+        String output = config.edition().has(Behaviour.COPIED_LINES_COUNT_ONCE) ? file : "";
         apply(
                 WatchRule.Source.LINE,
                 line,
@@ -156,7 +157,7 @@ public final class Watch {
 
     /** In earlier editions, {@code op} belongs to other facts of its rule. */
     private boolean isOfThread(String op) {
-        return !op.isEmpty() && config.edition().isAtLeast(ProgramSettings.Edition.THIRD);
+        return !op.isEmpty() && config.edition().has(Behaviour.OPERATIONS_OF_THREADS);
     }
 
     private Operation begin(String kind, String key, Map<WatchRule.Key, String> details) {

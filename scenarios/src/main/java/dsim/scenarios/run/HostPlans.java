@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
+import dsim.node.Behaviour;
 import dsim.random.Seed;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
@@ -42,18 +43,18 @@ final class HostPlans {
                     .forEach((node, port) ->
                             taken.add(new Port(group.reach().hosts().get(node), port)));
         }
-        boolean isEarlierEdition = scenario.groups().stream()
+        boolean actorsUseSockets = scenario.groups().stream()
                 .anyMatch(group -> group.program().config() instanceof ProgramSettings settings
-                        && !settings.edition().isAtLeast(ProgramSettings.Edition.FOURTH));
+                        && !settings.edition().has(Behaviour.DIRECT_ACTOR_MESSAGES));
         ImmutableMap.Builder<Address, HostPlan> plans = ImmutableMap.builder();
         for (Group group : scenario.groups()) {
-            group.addresses().forEach(node -> plans.put(node, plan(group, node, taken, isEarlierEdition)));
+            group.addresses().forEach(node -> plans.put(node, plan(group, node, taken, actorsUseSockets)));
         }
         return plans.buildOrThrow();
     }
 
     /** An actor in the dialect of programs has the address of its socket, if the scenario connects it with them. */
-    private static HostPlan plan(Group group, Address node, Set<Port> taken, boolean isEarlierEdition) {
+    private static HostPlan plan(Group group, Address node, Set<Port> taken, boolean actorsUseSockets) {
         ImmutableList<String> names = group.reach().hosts().get(node);
         int port = group.reach().ports().getOrDefault(node, 0);
         if (port == 0) {
@@ -62,7 +63,7 @@ final class HostPlans {
                 port = FIRST_SPARE + Math.floorMod(spare, SPARE);
             }
         }
-        boolean hasOnlySockets = isEarlierEdition || group.program().config() instanceof ProgramSettings;
+        boolean hasOnlySockets = actorsUseSockets || group.program().config() instanceof ProgramSettings;
         boolean isKnownBySocket = (hasOnlySockets || !group.reach().equals(Reach.DEFAULT))
                 && !group.program().transport().carriesSender();
         return new HostPlan(names, port, isKnownBySocket ? HostPlan.socket(names, port) : node, hasOnlySockets);

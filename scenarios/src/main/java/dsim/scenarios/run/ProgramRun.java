@@ -14,6 +14,7 @@ import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
+import dsim.node.Behaviour;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
@@ -109,7 +110,7 @@ final class ProgramRun implements TraceSink {
 
     private RunResult completed(RunResult result, Programs.Findings findings) {
         ImmutableList<Verdict> verdicts = ImmutableList.copyOf(checked(result));
-        boolean hasIdleRule = !findings.edition().isAtLeast(ProgramSettings.Edition.THIRD)
+        boolean hasIdleRule = !findings.edition().has(Behaviour.OPTIONAL_RULES)
                 && findings.counts().containsKey(Programs.UNMATCHED_RULES);
         Status outcome = Claim.outcome(verdicts, hasIdleRule || result.outcome() == Status.VACUOUS);
         SortedMap<String, Measured> metrics = new TreeMap<>(result.metrics());

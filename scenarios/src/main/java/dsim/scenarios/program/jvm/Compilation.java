@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.ProgramSettings.Edition;
 import dsim.sim.socket.ProgramException;
@@ -100,7 +101,7 @@ final class Compilation {
             files.setLocationFromPaths(
                     StandardLocation.CLASS_PATH,
                     ImmutableList.copyOf(
-                            program.edition().isAtLeast(Edition.FOURTH)
+                            program.edition().has(Behaviour.CLASS_PATH_AS_GIVEN)
                                     ? program.entries()
                                     : Iterables.concat(program.directories(), program.jars())));
             boolean isValid = compiler.getTask(
@@ -123,7 +124,7 @@ final class Compilation {
                 "10000",
                 "--limit-modules",
                 String.join(",", Jdk.modules(program.edition())));
-        if (program.edition().isAtLeast(Edition.FOURTH)) { // the names of variables show in NullPointerExceptions too
+        if (program.edition().has(Behaviour.VARIABLE_NAMES)) {
             options.add("-g");
         }
         options.addAll(program.command().program().options());

@@ -3,6 +3,7 @@ package dsim.scenarios.program.jvm;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dsim.node.Behaviour;
 import dsim.random.Seed;
 import dsim.scenarios.program.JavaCommand;
 import dsim.scenarios.program.Language;
@@ -42,7 +43,7 @@ public final class JavaLauncher implements Launcher {
                         new ClassPath(command, folder(node), node.config().edition());
                 files.addAll(program.files());
                 data.addProgram(program);
-                if (program.edition().isAtLeast(Edition.FOURTH)) {
+                if (program.edition().has(Behaviour.CLASS_PATH_AS_GIVEN)) {
                     data.addResources(program, folder(node), cwd(node));
                 }
             }
@@ -77,7 +78,7 @@ public final class JavaLauncher implements Launcher {
                 .filter(source -> source.packagePath().isEmpty())
                 .map(Source::root)
                 .filter(root ->
-                        !edition.isAtLeast(Edition.FOURTH) || !root.toString().matches(".*/src/(main|test)/java"))
+                        !edition.has(Behaviour.MAVEN_LAYOUT) || !root.toString().matches(".*/src/(main|test)/java"))
                 .orElse(folder(node));
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
+import dsim.node.Behaviour;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class Source extends SimpleJavaFileObject {
 
     private static String decode(byte[] bytes, Edition edition) {
         try {
-            if (edition.isAtLeast(Edition.FOURTH)) {
+            if (edition.has(Behaviour.DETECTED_SOURCE_ENCODING)) {
                 return SavedText.decode(bytes);
             }
         } catch (IllegalArgumentException notText) {

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
 import dsim.fault.FaultSchedule;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.TypePatterns;
 import dsim.trace.MessageIdentity;
@@ -113,11 +114,11 @@ final class MessageNaming {
 
     /** A fault that was written for an earlier release names a message as that did, and this name remains its type. */
     private Optional<String> guess(byte[] bytes, String text, String firstWord) {
-        if (config.edition() == ProgramSettings.Edition.FIRST || typesInFaults.contains(firstWord)) {
+        if (!config.edition().has(Behaviour.TYPES_BY_VALUE) || typesInFaults.contains(firstWord)) {
             return Optional.empty();
         }
         String byValue = TypeByValue.of(text);
-        if (config.edition() == ProgramSettings.Edition.SECOND || typesInFaults.contains(byValue)) {
+        if (!config.edition().has(Behaviour.TYPES_BY_STRUCTURE) || typesInFaults.contains(byValue)) {
             return Optional.of(byValue);
         }
         String byStructure = Payloads.typeOfObjects(bytes)
@@ -125,7 +126,7 @@ final class MessageNaming {
                 .map(MessageNaming::word)
                 .filter(found -> !found.isEmpty())
                 .orElse(byValue);
-        if (!config.edition().isAtLeast(ProgramSettings.Edition.FIFTH) || typesInFaults.contains(byStructure)) {
+        if (!config.edition().has(Behaviour.TYPES_BY_HTTP_RESOURCE) || typesInFaults.contains(byStructure)) {
             return Optional.of(byStructure);
         }
         return Optional.of(

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.fault.FaultReport;
+import dsim.node.Behaviour;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
@@ -115,7 +116,7 @@ public final class ProcessPrograms implements Programs {
                 .map(node -> node.config().edition())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        int unmatched = edition.isAtLeast(ProgramSettings.Edition.THIRD)
+        int unmatched = edition.has(Behaviour.OPTIONAL_RULES)
                 ? run.idleRules().indispensable()
                 : idle.size();
         return new Findings(

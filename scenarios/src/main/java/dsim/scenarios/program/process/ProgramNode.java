@@ -1,6 +1,7 @@
 package dsim.scenarios.program.process;
 
 import com.google.common.collect.ImmutableList;
+import dsim.node.Behaviour;
 import dsim.random.Seed;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -38,7 +39,7 @@ public record ProgramNode(String group, String name, int number, ProgramSettings
 
     /** The command line with the numbers that the seed draws. */
     Template command() {
-        return config.edition().isAtLeast(ProgramSettings.Edition.FIFTH)
+        return config.edition().has(Behaviour.DRAWN_NUMBERS)
                 ? DrawnNumbers.drawn(config.command(), seed, name, number)
                 : config.command();
     }

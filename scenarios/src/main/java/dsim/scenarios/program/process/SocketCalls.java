@@ -3,6 +3,7 @@ package dsim.scenarios.program.process;
 import dsim.actor.Address;
 import dsim.codec.Transport;
 import dsim.document.Numbers;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
@@ -33,7 +34,7 @@ final class SocketCalls {
         this.process = process;
         this.naming = run.naming(node);
         this.writes = new StreamWrites(run, node, machine, naming);
-        if (node.config().edition().isAtLeast(ProgramSettings.Edition.FOURTH)) {
+        if (node.config().edition().has(Behaviour.LINUX_RECEIVE_BUFFERS)) {
             untracedHost.receiveAsLinux(node.config().reads() != ProgramSettings.Reads.WHOLE);
         }
     }

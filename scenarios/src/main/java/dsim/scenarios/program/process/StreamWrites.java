@@ -5,6 +5,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.primitives.Bytes;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
@@ -25,10 +26,10 @@ final class StreamWrites {
     private final MessageNaming naming;
     private final Traffic traffic;
 
-    /** Whether {@link FrameHeaders} are recognized, as they are since edition 5. */
+    /** Whether {@link FrameHeaders} are recognized. */
     private final boolean knowsFrames;
 
-    /** Whether rules and checkers read the same messages however writes arrive, as they do since edition 3. */
+    /** Whether rules and checkers read the same messages however writes arrive. */
     private final boolean keepsMessages;
 
     /** The writes of this step that are to be merged, by socket. */
@@ -46,8 +47,8 @@ final class StreamWrites {
         this.writesTo = run.writes(node);
         this.naming = naming;
         this.traffic = run.traffic();
-        this.keepsMessages = node.config().edition().isAtLeast(ProgramSettings.Edition.THIRD);
-        this.knowsFrames = node.config().edition().isAtLeast(ProgramSettings.Edition.FIFTH);
+        this.keepsMessages = node.config().edition().has(Behaviour.STABLE_MESSAGES);
+        this.knowsFrames = node.config().edition().has(Behaviour.FRAME_HEADERS);
     }
 
     void add(int socket, byte[] bytes) {

@@ -2,6 +2,7 @@ package dsim.scenarios.program.jvm.rewrite;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import dsim.node.Behaviour;
 import dsim.node.Hook;
 import dsim.node.Identities;
 import dsim.node.PrivateField;
@@ -135,7 +136,7 @@ public final class JdkRewriter {
             hasChanged |= natives.guard(type, method);
             hasChanged |= hideInterrupts(method);
             hasChanged |= treatPipeAsSocket(type, method);
-            if (edition.isAtLeast(Edition.FOURTH)) {
+            if (edition.has(Behaviour.SEEDED_IDENTITY_HASHES)) {
                 hasChanged |= IdentityHashes.insert(method);
                 hasChanged |= replaceSalt(method);
             }

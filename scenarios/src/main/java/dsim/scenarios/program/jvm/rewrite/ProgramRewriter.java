@@ -2,6 +2,7 @@ package dsim.scenarios.program.jvm.rewrite;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dsim.node.Behaviour;
 import dsim.node.BusyLoops;
 import dsim.node.Hook;
 import dsim.node.Memory;
@@ -34,16 +35,16 @@ import org.objectweb.asm.tree.MethodNode;
 public final class ProgramRewriter {
 
     private final Rules rules;
-    private final boolean isFourth;
+    private final Edition edition;
     private final ClassLoader classes;
     private final InitializerGuards initializers;
 
     /** The loader serves to read the superclasses. */
     public ProgramRewriter(ClassLoader classes, Edition edition) throws IOException {
         this.rules = RuntimeClasses.rules(edition);
-        this.isFourth = edition.isAtLeast(Edition.FOURTH);
+        this.edition = edition;
         this.classes = classes;
-        this.initializers = new InitializerGuards(classes, isFourth);
+        this.initializers = new InitializerGuards(classes, edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS));
     }
 
     /**
@@ -69,8 +70,10 @@ public final class ProgramRewriter {
     private byte[] rewrite(byte[] bytes, boolean isOwn, Set<String> tooLarge) {
         ClassNode type = new ClassNode();
         new ClassReader(bytes).accept(type, 0);
-        if (isFourth) {
+        if (edition.has(Behaviour.KEPT_SERIAL_VERSIONS)) {
             SerialVersions.keep(type, classes);
+}
+if (edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS)) {
             initializers.bridgeReferences(type);
         }
         HookInserter hooks = new HookInserter(rules, type, Hook.PROGRAMS, classes);
@@ -80,13 +83,13 @@ public final class ProgramRewriter {
             if (isOwn && hasRoom) {
                 markPlaces(type, method);
             }
-            if ((isOwn || isFourth) && hasRoom) {
+            if ((isOwn || edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS)) && hasRoom) {
                 initializers.insert(type, method);
             }
-            if (isFourth) {
+            if (edition.has(Behaviour.SEEDED_IDENTITY_HASHES)) {
                 IdentityHashes.insert(method);
             }
-            if (isFourth && isOwn && method.name.equals("main") && method.instructions.size() > 0) {
+            if (edition.has(Behaviour.HEAP_LIMIT) && isOwn && method.name.equals("main") && method.instructions.size() > 0) {
                 watchMemory(type, method);
             }
             loops.forEach((head, work) -> charge(method.instructions, head, work));
