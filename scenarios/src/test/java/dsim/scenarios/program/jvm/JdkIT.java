@@ -19,7 +19,7 @@ class JdkIT {
     void startsNodesFromAnImageWithArchivedClasses(@TempDir Path scratch) throws IOException {
         Cache cache = Cache.open();
 
-        List<String> command = new Jdk(cache, Edition.FIFTH).command(List.of(), scratch, false);
+        List<String> command = new Jdk(cache, Edition.SIXTH).command(List.of(), scratch, false);
 
         Path java = Path.of(command.get(0));
         assertTrue(java.startsWith(cache.root()), java::toString);
