@@ -9,7 +9,7 @@ import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
-import dsim.scenarios.program.Prints;
+import dsim.scenarios.program.watch.Prints;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.RunExecutor;
 import dsim.scenarios.yaml.FlowText;

@@ -38,7 +38,7 @@ public final class LinePattern {
     }
 
     /** This pattern as an edition applies it. */
-    LinePattern in(ProgramSettings.Edition edition) {
+    public LinePattern in(ProgramSettings.Edition edition) {
         return new LinePattern(text, pattern, syntaxError, !edition.has(Behaviour.LOOSE_SPACES));
     }
 
@@ -53,7 +53,7 @@ public final class LinePattern {
         return pattern.groups();
     }
 
-    boolean isIn(String line) {
+    public boolean isIn(String line) {
         return forms(line)
                 .anyMatch(form ->
                         form.contains(text) || pattern.match(form, false).isPresent());

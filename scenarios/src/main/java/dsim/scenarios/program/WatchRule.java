@@ -28,10 +28,10 @@ public record WatchRule(
 
     public static final String SELF = "self";
     public static final String NONE = "none";
-    static final String OTHER = "other";
-    static final String PUT = "put";
-    static final String GET = "get";
-    static final String CAS = "cas";
+    public static final String OTHER = "other";
+    public static final String PUT = "put";
+    public static final String GET = "get";
+    public static final String CAS = "cas";
 
     private static final Pattern GROUP = Pattern.compile("\\$([0-9])");
     private static final Pattern OF_MESSAGE = Pattern.compile("\\$([0-9]|sender|receiver)");
@@ -100,7 +100,7 @@ public record WatchRule(
             return doc;
         }
 
-        boolean isFact() {
+        public boolean isFact() {
             return detailOf.isEmpty();
         }
 
@@ -173,7 +173,8 @@ public record WatchRule(
      *
      * @param expand fills the placeholders for the node
      */
-    ImmutableMap<Key, String> read(String line, ProgramSettings.Edition edition, Function<Template, String> expand) {
+    public ImmutableMap<Key, String> read(
+            String line, ProgramSettings.Edition edition, Function<Template, String> expand) {
         LinePattern sought = pattern.in(edition);
         return sought.isIn(line)
                 ? filled(GROUP, expand, number -> sought.group(line, Integer.parseInt(number)))
@@ -181,7 +182,7 @@ public record WatchRule(
     }
 
     /** The values that a message gives; none if it does not match. */
-    ImmutableMap<Key, String> read(Message message, Function<Template, String> expand) {
+    public ImmutableMap<Key, String> read(Message message, Function<Template, String> expand) {
         if (!pattern.matchesWord(message.type())
                 || !content.map(sought -> sought.isIn(message.content())).orElse(true)) {
             return ImmutableMap.of();
@@ -208,7 +209,7 @@ public record WatchRule(
      * The kinds of facts that a check may depend on, such as {@code acquire} or {@code leader self}. Rules for several wordings give
      * the same kind. A program need not say that it knows no leader, and no operation has to fail.
      */
-    ImmutableSet<String> kinds() {
+    public ImmutableSet<String> kinds() {
         ImmutableSet.Builder<String> kinds = ImmutableSet.builder();
         values.forEach((key, value) -> {
             if (key == Key.BEGIN || key == Key.LEADER && value.text().equals(SELF)) {

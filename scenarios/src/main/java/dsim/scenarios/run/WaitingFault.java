@@ -6,7 +6,7 @@ import dsim.check.Condition;
 import dsim.check.Eventually;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Check;
-import dsim.scenarios.program.Prints;
+import dsim.scenarios.program.watch.Prints;
 import dsim.sim.Simulation;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;

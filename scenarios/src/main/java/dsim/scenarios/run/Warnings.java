@@ -6,7 +6,7 @@ import dsim.algorithm.MetricDefinition;
 import dsim.check.Verdict;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.program.ProgramOverlay;
+import dsim.scenarios.program.watch.ProgramOverlay;
 import java.util.List;
 
 /** Finds limitations of a result, such as checks that were never evaluated. */

@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -7,6 +7,8 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.check.RoleTracker;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;

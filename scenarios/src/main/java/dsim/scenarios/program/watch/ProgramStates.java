@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.check.Property;
+import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;

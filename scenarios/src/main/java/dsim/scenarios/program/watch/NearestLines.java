@@ -1,8 +1,9 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
+import dsim.scenarios.program.LinePattern;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import java.util.HashMap;
 import java.util.Map;

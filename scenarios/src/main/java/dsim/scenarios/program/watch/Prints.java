@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -11,6 +11,9 @@ import dsim.check.Judged;
 import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.node.Behaviour;
+import dsim.scenarios.program.LinePattern;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
@@ -141,8 +144,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         @Override
         public Optional<Judged> judged() {
-            return Optional.of(new Judged(lines, "line"))
-                    .filter(any -> edition.has(Behaviour.COUNTED_EVIDENCE));
+            return Optional.of(new Judged(lines, "line")).filter(any -> edition.has(Behaviour.COUNTED_EVIDENCE));
         }
 
         @Override

@@ -1,8 +1,10 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.node.Behaviour;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

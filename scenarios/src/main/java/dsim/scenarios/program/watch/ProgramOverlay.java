@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -12,6 +12,9 @@ import dsim.document.Answer;
 import dsim.document.GraphDiagram;
 import dsim.document.Section;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
@@ -6,6 +6,7 @@ import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.node.Behaviour;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
@@ -8,6 +8,11 @@ import dsim.actor.Observation;
 import dsim.check.Operation;
 import dsim.check.Property;
 import dsim.node.Behaviour;
+import dsim.scenarios.program.Message;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.Template;
+import dsim.scenarios.program.WatchRule;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,4 +1,4 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -17,6 +17,11 @@ import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
 import dsim.check.Property;
 import dsim.node.Behaviour;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.Template;
+import dsim.scenarios.program.WatchRule;
 import dsim.sim.socket.PayloadTransport;
 import dsim.trace.Payload;
 import java.util.List;

@@ -1,6 +1,7 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.base.Ascii;
+import dsim.scenarios.program.WatchRule;
 import java.util.regex.Pattern;
 
 /** The identities that programs print for their nodes. */

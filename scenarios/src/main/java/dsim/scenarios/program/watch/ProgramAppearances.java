@@ -1,10 +1,13 @@
-package dsim.scenarios.program;
+package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
 import dsim.check.Property;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
