@@ -435,6 +435,25 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
+        /** A condition that declares how scenarios should use it. */
+        public Builder<C, M, T> check(
+                String word,
+                String doc,
+                Function<Deployment<C>, Condition> condition,
+                CheckDefinition.Trait... traits) {
+            return check(word, doc, (run, shared) -> condition.apply(run), traits);
+        }
+
+        /** A condition on aggregates that declares how scenarios should use it. */
+        public Builder<C, M, T> check(
+                String word,
+                String doc,
+                BiFunction<Deployment<C>, SharedAggregates, Condition> condition,
+                CheckDefinition.Trait... traits) {
+            checks.add(new CheckDefinition<>(word, doc, condition, ImmutableSet.copyOf(traits)));
+            return this;
+        }
+
         /**
          * Scenarios can expect the operations of clients to be linearizable. Its nodes emit each {@link Operation}.
          *

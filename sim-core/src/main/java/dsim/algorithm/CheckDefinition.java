@@ -1,5 +1,6 @@
 package dsim.algorithm;
 
+import com.google.common.collect.ImmutableSet;
 import dsim.check.Condition;
 import java.util.function.BiFunction;
 
@@ -9,6 +10,33 @@ import java.util.function.BiFunction;
  * @param name as it is written, such as {@code at-most-one-leader}
  * @param doc says what the check demands and when it is vacuous, in one line without a final full stop
  * @param condition creates a new condition for each run; it may use the shared aggregates of the run
+ * @param traits how scenarios should use the condition
  */
 public record CheckDefinition<C>(
-        String name, String doc, BiFunction<Deployment<C>, SharedAggregates, Condition> condition) {}
+        String name,
+        String doc,
+        BiFunction<Deployment<C>, SharedAggregates, Condition> condition,
+        ImmutableSet<Trait> traits) {
+
+    /** Something that a check declares about itself. Any condition may follow {@code finally}, which the help shows by default. */
+    public enum Trait {
+        /** The condition is meant to hold after every event, so the help shows it with {@code always}. */
+        INVARIANT,
+        /** The condition is true before anything has happened, so {@code eventually} and {@code sometimes} are refused. */
+        TRUE_AT_FIRST,
+        /** The condition is false while an update is on its way, so {@code always} is refused. */
+        FALSE_DURING_UPDATES,
+        /** If another algorithm of the scenario has a check of the same name, the name means that other check. */
+        GIVES_WAY
+    }
+
+    /** A check without traits. */
+    public CheckDefinition(String name, String doc, BiFunction<Deployment<C>, SharedAggregates, Condition> condition) {
+        this(name, doc, condition, ImmutableSet.of());
+    }
+
+    /** Whether the check declares a trait. */
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+}

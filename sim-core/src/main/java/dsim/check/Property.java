@@ -20,6 +20,20 @@ public final class Property {
 
         /** The line of output that the event was read from, which explanations quote; empty if there is none. */
         String line();
+
+        /** What the event is about. Events that can contradict each other, such as the decisions for one key, have the same topic. */
+        String topic();
+
+        /** How the timeline of a failure tells the event after the name of its node, such as {@code decides red for 3}. */
+        String narration();
+    }
+
+    private static String forKey(String key) {
+        return key.isEmpty() ? "" : " for " + key;
+    }
+
+    private static String inThread(String thread) {
+        return thread.isEmpty() ? "" : " in thread " + thread;
     }
 
     /**
@@ -34,8 +48,18 @@ public final class Property {
         }
 
         @Override
+        public String topic() {
+            return "decision " + key;
+        }
+
+        @Override
+        public String narration() {
+            return "decides " + value + forKey(key);
+        }
+
+        @Override
         public String toString() {
-            return "decided " + value + (key.isEmpty() ? "" : " for " + key);
+            return "decided " + value + forKey(key);
         }
     }
 
@@ -48,6 +72,16 @@ public final class Property {
 
         public Delivered(String message) {
             this(message, "");
+        }
+
+        @Override
+        public String topic() {
+            return "delivery";
+        }
+
+        @Override
+        public String narration() {
+            return "delivers " + message;
         }
 
         @Override
@@ -65,6 +99,16 @@ public final class Property {
         }
 
         @Override
+        public String topic() {
+            return decision.topic();
+        }
+
+        @Override
+        public String narration() {
+            return decision.narration() + inThread(thread);
+        }
+
+        @Override
         public String toString() {
             return "thread " + thread + " " + decision;
         }
@@ -76,6 +120,16 @@ public final class Property {
         @Override
         public String line() {
             return delivery.line();
+        }
+
+        @Override
+        public String topic() {
+            return delivery.topic();
+        }
+
+        @Override
+        public String narration() {
+            return delivery.narration() + inThread(thread);
         }
 
         @Override
@@ -96,6 +150,16 @@ public final class Property {
         }
 
         @Override
+        public String topic() {
+            return "lock " + lock;
+        }
+
+        @Override
+        public String narration() {
+            return "acquires " + lock + inThread(holder);
+        }
+
+        @Override
         public String toString() {
             return "acquired " + lock;
         }
@@ -110,6 +174,16 @@ public final class Property {
 
         public Released(String lock) {
             this(lock, "", "");
+        }
+
+        @Override
+        public String topic() {
+            return "lock " + lock;
+        }
+
+        @Override
+        public String narration() {
+            return "releases " + lock + inThread(holder);
         }
 
         @Override
@@ -129,8 +203,18 @@ public final class Property {
         }
 
         @Override
+        public String topic() {
+            return "state " + key;
+        }
+
+        @Override
+        public String narration() {
+            return "has the state " + value + forKey(key);
+        }
+
+        @Override
         public String toString() {
-            return "reported the state " + value + (key.isEmpty() ? "" : " for " + key);
+            return "reported the state " + value + forKey(key);
         }
     }
 
@@ -138,6 +222,16 @@ public final class Property {
     public record Issued(String value, String line) implements Event {
         public Issued(String value) {
             this(value, "");
+        }
+
+        @Override
+        public String topic() {
+            return "value " + value;
+        }
+
+        @Override
+        public String narration() {
+            return "issues " + value;
         }
 
         @Override
@@ -150,6 +244,16 @@ public final class Property {
     public record Elected(String term, String line) implements Event {
         public Elected(String term) {
             this(term, "");
+        }
+
+        @Override
+        public String topic() {
+            return "term " + term;
+        }
+
+        @Override
+        public String narration() {
+            return "claims term " + term;
         }
 
         @Override

@@ -9,8 +9,8 @@ import dsim.trace.TraceEvent.Kind;
  * The events after which an {@link Eventually} must hold.
  *
  * @param word {@code start} of the run; {@code crash}, {@code restart}, {@code pause} or {@code resume} of a node; {@code heal}
- *     (the end of a fault with a duration); {@code calm} (all faults are over); or the first word of a fault's text, such as
- *     {@code partition}
+ *     (the end of a fault with a duration); {@code calm} (all faults are over); the kind of a fault, such as {@code partition};
+ *     or the first word of a text that you have given a fault
  */
 public record Trigger(String word) {
 
@@ -41,7 +41,10 @@ public record Trigger(String word) {
             case "resume" -> event.kind() == Kind.RESUME;
             case "heal" -> event.kind() == Kind.FAULT_END;
             case "calm" -> event.kind() == Kind.FAULT;
-            default -> event.kind() == Kind.FAULT && event.subject().toString().startsWith(word);
+            default ->
+                event.kind() == Kind.FAULT
+                        && (event.faultKind().equals(word)
+                                || event.subject().toString().startsWith(word));
         };
     }
 }

@@ -82,6 +82,13 @@ public final class TraceDispatcher {
 
     /** Emits the beginning or the end of a fault, after its {@linkplain TraceSink#onPartsOfFault parts}. */
     public void emitFault(Kind kind, long timeNanos, String text, ImmutableList<ImmutableList<Address>> parts) {
+        emitFault(kind, timeNanos, "", text, parts);
+    }
+
+    /** Emits the beginning or the end of a fault whose {@linkplain TraceEvent#faultKind kind} is known. */
+    public void emitFault(
+            Kind kind, long timeNanos, String faultKind, String text, ImmutableList<ImmutableList<Address>> parts) {
+        event.setFaultKind(faultKind);
         for (TraceSink reader : sinks[kind.ordinal()]) {
             reader.onPartsOfFault(parts);
         }

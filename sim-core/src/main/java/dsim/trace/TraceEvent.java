@@ -77,6 +77,7 @@ public final class TraceEvent {
     private long message;
     private int bytes;
     private String reason = NO_REASON;
+    private String faultKind = "";
 
     /** Sets the fields for the next event, which concerns one node or none ({@link #noNode()}). */
     public TraceEvent set(Kind kind, long timeNanos, Address node, Object subject) {
@@ -173,6 +174,16 @@ public final class TraceEvent {
         return reason;
     }
 
+    /** The key of the fault that begins or ends, such as {@code partition}; empty for other events. */
+    public String faultKind() {
+        return kind == Kind.FAULT || kind == Kind.FAULT_END ? faultKind : "";
+    }
+
+    TraceEvent setFaultKind(String key) {
+        faultKind = key;
+        return this;
+    }
+
     /** Whether this is the drop of a client's action, whose node is down. An action is no message: it is never sent. */
     public boolean isRefusedAction() {
         return kind == Kind.DROP && message == 0 && node.port() == 0;
@@ -180,7 +191,9 @@ public final class TraceEvent {
 
     /** A copy that the host does not change. */
     public TraceEvent copy() {
-        return new TraceEvent().set(index, kind, timeNanos, node, peer, subject, message, bytes, reason);
+        return new TraceEvent()
+                .set(index, kind, timeNanos, node, peer, subject, message, bytes, reason)
+                .setFaultKind(faultKind);
     }
 
     /** @deprecated use {@link #noNode} */

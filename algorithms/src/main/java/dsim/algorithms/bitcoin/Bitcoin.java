@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
@@ -114,7 +115,8 @@ public final class Bitcoin implements AlgorithmProvider {
                 .check(
                         "tampered-refused",
                         "no best chain contains a tampered block. The check is vacuous if no tampered block reached a node",
-                        (run, shared) -> tampering(shared.of(SPREAD), false))
+                        (run, shared) -> tampering(shared.of(SPREAD), false),
+                        Trait.INVARIANT)
                 .check(
                         "tampered-taken",
                         "some best chain contains a tampered block. The check is never vacuous",

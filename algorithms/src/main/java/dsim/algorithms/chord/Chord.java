@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Param;
 import dsim.algorithms.chord.client.ChordClient;
 import dsim.algorithms.chord.client.LiveChord;
@@ -157,11 +158,13 @@ public final class Chord implements AlgorithmProvider {
                         "stable-base",
                         "r + 1 members have never left, as the corrected protocol requires."
                                 + " The check is vacuous if there never were r + 1 members",
-                        run -> new StableBase(run.config().successors()))
+                        run -> new StableBase(run.config().successors()),
+                        Trait.INVARIANT)
                 .check(
                         "lookups-right",
                         "every lookup found the owner. The check is vacuous if no lookup has finished",
-                        run -> new LookupStatistics())
+                        run -> new LookupStatistics(),
+                        Trait.INVARIANT)
                 .history(Linearizable.Model.MAP)
                 .answer(Chord::answer)
                 .metric(LOOKUPS.metric(

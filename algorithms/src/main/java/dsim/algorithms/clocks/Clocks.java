@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.CheckDefinition.Trait;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -55,7 +56,8 @@ public final class Clocks implements AlgorithmProvider {
                         "clocks-within-bound",
                         "each clock is as close to its server's as bound and drift allow."
                                 + " The check is vacuous if a running client has not corrected its clock",
-                        run -> ClockChecks.withinBound(run.nodes(), run.config().maxDrift()))
+                        run -> ClockChecks.withinBound(run.nodes(), run.config().maxDrift()),
+                        Trait.INVARIANT)
                 .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration.SENTENCES)
                 .live(
@@ -154,7 +156,8 @@ public final class Clocks implements AlgorithmProvider {
                         "within-bound",
                         "no estimate of another clock has a larger error than its bound."
                                 + " The check is vacuous if no estimate was made",
-                        run -> new EstimateErrors(maxDrift.applyAsDouble(run.config())))
+                        run -> new EstimateErrors(maxDrift.applyAsDouble(run.config())),
+                        Trait.INVARIANT)
                 .metric(CLOCKS.metric(
                         "clock.bound",
                         MILLISECONDS,

@@ -3,6 +3,7 @@ package dsim.algorithms.election;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition.Unit;
 import dsim.codec.RecordTransport;
@@ -39,7 +40,8 @@ public final class ElectionDescription {
                         "at-most-one-leader",
                         "two live nodes never lead together for longer than a handover takes."
                                 + " The check is vacuous if no node has led, or if there is only one member",
-                        (run, shared) -> new AtMostOneLeader(shared.of(LEADERSHIP), longest(run, handoverWithin)))
+                        (run, shared) -> new AtMostOneLeader(shared.of(LEADERSHIP), longest(run, handoverWithin)),
+                        Trait.INVARIANT)
                 .check(
                         "leader-agreed",
                         "one node leads and all live nodes know it."
@@ -50,7 +52,8 @@ public final class ElectionDescription {
                         "lower-never-leads",
                         "no node follows a leader that it would beat in an election."
                                 + " The check is vacuous if no node follows a leader",
-                        run -> ElectionChecks.lowerNeverLeads())
+                        run -> ElectionChecks.lowerNeverLeads(),
+                        Trait.INVARIANT)
                 .check(
                         "election-restarted",
                         "an election timed out and was repeated. The check is never vacuous",
@@ -62,7 +65,8 @@ public final class ElectionDescription {
                 .check(
                         "has-leader",
                         "a live node leads, whether or not the others know it. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.hasLeader(shared.of(LEADERSHIP)))
+                        (run, shared) -> ElectionChecks.hasLeader(shared.of(LEADERSHIP)),
+                        Trait.GIVES_WAY)
                 .appearances(run -> new ElectionAppearances())
                 .report("elections", run -> new ElectionTable(counted))
                 .metric(

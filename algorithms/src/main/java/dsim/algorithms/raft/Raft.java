@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
@@ -79,12 +80,14 @@ public final class Raft implements AlgorithmProvider {
                 .check(
                         "one-leader-per-term",
                         "no two nodes lead in the same term. The check is vacuous if no term had a leader",
-                        run -> RaftChecks.oneLeaderPerTerm())
+                        run -> RaftChecks.oneLeaderPerTerm(),
+                        Trait.INVARIANT)
                 .check(
                         "logs-agree",
                         "no two nodes commit different entries at the same index."
                                 + " The check is vacuous unless two nodes have committed an entry",
-                        run -> RaftChecks.logsAgree())
+                        run -> RaftChecks.logsAgree(),
+                        Trait.INVARIANT)
                 .appearances(RaftAppearances::new)
                 .narrator(new Sentences()
                         .on(BecameLeader.class, (node, leader) -> node + " leads term " + leader.term())

@@ -9,6 +9,7 @@ import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Appearance;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tool;
@@ -113,7 +114,8 @@ public final class BitTorrent implements AlgorithmProvider {
                         "no-piece-lost",
                         "every piece is stored by a peer that is present."
                                 + " The check is vacuous until a peer with the file has joined",
-                        run -> new NoPieceLost(Distribution.ofSwarm(run)))
+                        run -> new NoPieceLost(Distribution.ofSwarm(run)),
+                        Trait.INVARIANT)
                 .observedTheory((run, shared) -> SwarmTheory.ofSwarm(run, shared.of(DOWNLOADS)))
                 .build();
     }
@@ -151,7 +153,8 @@ public final class BitTorrent implements AlgorithmProvider {
                         "none of the " + nodes
                                 + " has the file earlier than the bandwidths allow."
                                 + " The check is vacuous if no download has finished",
-                        run -> new LowerBound(distribution.apply(run)))
+                        run -> new LowerBound(distribution.apply(run)),
+                        Trait.INVARIANT)
                 .metric(DOWNLOADS.metric(
                         "distribution.time",
                         SECONDS,

@@ -14,19 +14,12 @@ import dsim.scenarios.program.Language;
 import dsim.scenarios.program.watch.Prints;
 import dsim.scenarios.program.watch.ProgramAlgorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.registry.ShippedScenarios;
 import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.schema.Parameter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The names that scenarios can use, with descriptions and examples. */
@@ -54,11 +47,8 @@ final class HelpIndex {
 
     private final List<Word> words = new ArrayList<>();
 
-    /** The checks whose examples say {@code always}. Many others are false at the start of a run, so they get {@code finally}. */
-    private final Set<String> invariants = new HashSet<>();
-
     HelpIndex(AlgorithmRegistry registry) {
-        findInvariants(registry.scenarios());
+
         for (Algorithm<?, ?, ?> algorithm : registry.algorithms()) {
             add(Sort.ALGORITHM, algorithm.name(), algorithm.summary(), algorithm.example());
         }
@@ -134,22 +124,9 @@ final class HelpIndex {
     }
 
     private void add(CheckDefinition<?> check, ImmutableList<String> of) {
-        String kind = invariants.contains(check.name()) ? "always" : "finally";
+        String kind = check.has(CheckDefinition.Trait.INVARIANT) ? "always" : "finally";
         words.add(
                 new Word(Sort.CHECK, check.name(), of, check.doc(), "expect: [{" + kind + ": " + check.name() + "}]"));
-    }
-
-    private void findInvariants(ShippedScenarios scenarios) {
-        Pattern always = Pattern.compile("always: ([\\w-]+)");
-        try {
-            for (String name : scenarios.names()) {
-                always.matcher(new String(scenarios.read(name + ".yaml"), StandardCharsets.UTF_8))
-                        .results()
-                        .forEach(found -> invariants.add(found.group(1)));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void add(MetricDefinition measure, ImmutableList<String> of) {

@@ -2,7 +2,6 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.scenarios.model.Check;
@@ -56,9 +55,6 @@ final class ProgramChecks {
             "a condition such as {prints: Victory}",
             Parameters.of(PRINTS, NEVER, NODE, EACH, TIMES, CHECKER, CELLS),
             ProgramChecks::check);
-
-    private static final ImmutableSet<String> TRUE_AT_FIRST =
-            ImmutableSet.of("agreement", "same-order", "mutual-exclusion", "unique", "one-leader-per-term");
 
     private ProgramChecks() {}
 
@@ -127,24 +123,6 @@ final class ProgramChecks {
                 .locate(ScenarioTree.beside(path, "."))
                 .map(folder -> new Check<>(
                         ProgramAlgorithm.ALGORITHM, new Checker<ProgramSettings>(folder, file, texts).definition()));
-    }
-
-    /** Why a check cannot be expected in this way, if so. */
-    static Optional<String> misuse(String kind, Check<?> check) {
-        if (!ProgramFormat.isProgram(check.algorithm()) || kind.equals("finally")) {
-            return Optional.empty();
-        } else if (check.definition().condition() instanceof Checker
-                || check.name().equals("exactly-once")) {
-            return Optional.of(
-                    "'" + check.name() + "' judges the whole run: write 'finally' in place of '" + kind + "'");
-        } else if (TRUE_AT_FIRST.contains(check.name()) && !kind.equals("always")) {
-            return Optional.of("'" + check.name()
-                    + "' is true before anything has happened: write 'always' in place of '" + kind + "'");
-        } else if (check.name().equals("same-state") && kind.equals("always")) {
-            return Optional.of(
-                    "'same-state' is false while an update is on its way: write 'finally' in place of 'always'");
-        }
-        return Optional.empty();
     }
 
     /** The expectations of a scenario with these groups. */

@@ -66,7 +66,7 @@ final class Cause {
         if (!passesWithoutFaults && waits(first)) {
             return first.plannedFaults() > 0 ? first.plannedFaults() : Integer.MAX_VALUE;
         }
-        return Checker.isNamed(first.failure().check()) ? first.plannedFaults() : 0;
+        return first.failure().isOfChecker(first.result()) ? first.plannedFaults() : 0;
     }
 
     /** Whether the failed check asks for something that only the scenario's author knows the occasion of, such as a line. */

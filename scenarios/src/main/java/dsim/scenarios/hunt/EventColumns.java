@@ -9,7 +9,6 @@ import dsim.check.Verdict;
 import dsim.document.Numbers;
 import dsim.fault.FaultKind;
 import dsim.reports.print.PlainText;
-import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -127,10 +126,12 @@ public final class EventColumns implements TraceSink {
     private final Multiset<TraceEvent.Kind> unnamed = HashMultiset.create();
 
     private final Failure failure;
+    private final boolean isOfChecker;
 
     /** Creates an empty table, which has to receive the events of a repetition of the failed run. */
     public EventColumns(RunResult result, Failure failure) {
         this.failure = failure;
+        this.isOfChecker = failure.isOfChecker(result);
         List<Verdict> verdicts = result.verdicts().stream()
                 .filter(verdict -> verdict.name().equals(failure.check()))
                 .toList();
@@ -251,7 +252,7 @@ public final class EventColumns implements TraceSink {
         Map<Address, Long> last = new LinkedHashMap<>();
         lines.forEach((kind, same) ->
                 last.merge(kind.node(), same.get(same.size() - 1).index(), Math::max));
-        boolean areNamed = Checker.isNamed(failure.check()) && !Collections.disjoint(involved, last.keySet());
+        boolean areNamed = isOfChecker && !Collections.disjoint(involved, last.keySet());
         return last.keySet().stream()
                 .filter(node -> !areNamed || involved.contains(node))
                 .sorted(Comparator.<Address, Boolean>comparing(node -> !involved.contains(node))

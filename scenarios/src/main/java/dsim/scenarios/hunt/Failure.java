@@ -1,8 +1,10 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.ProgramObservation;
@@ -14,6 +16,7 @@ import dsim.trace.TraceEvent;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A failed check of a run. Two runs fail alike if the same check fails on the same subject.
@@ -51,7 +54,7 @@ public record Failure(String check, String subject, String role, long atNanos, S
         if (verdict.cause().map(TraceEvent::subject).orElse("") instanceof ProgramObservation.Raised raised) {
             return verdict.node().host() + " " + raised.place();
         }
-        boolean quotesLines = verdict.isVerbatim() && !Checker.isNamed(verdict.name());
+        boolean quotesLines = verdict.isVerbatim() && !isChecker(verdict.name(), result);
         String node = verdict.node().equals(TraceEvent.noNode())
                 ? (quotesLines ? "" : verdict.explanation()).replaceAll("\\S*\\d\\S*", "#")
                 : verdict.node().host();
@@ -59,6 +62,18 @@ public record Failure(String check, String subject, String role, long atNanos, S
                 + result.thrown()
                         .map(thrown -> " " + thrown.getClass().getSimpleName())
                         .orElse("");
+    }
+
+    /** Whether a checker of the user has found this failure in a run. */
+    boolean isOfChecker(RunResult result) {
+        return isChecker(check, result);
+    }
+
+    private static boolean isChecker(String check, RunResult result) {
+        ImmutableList<ExpectationSpec> claims = result.scenario().claims();
+        return IntStream.range(0, claims.size())
+                .anyMatch(i -> result.verdicts().get(i).name().equals(check)
+                        && Checker.of(claims.get(i)).isPresent());
     }
 
     private static String role(Address node, long atNanos, RunResult result) {

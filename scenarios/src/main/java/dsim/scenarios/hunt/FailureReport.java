@@ -9,7 +9,6 @@ import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
-import dsim.scenarios.program.Checker;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
@@ -83,7 +82,7 @@ public final class FailureReport {
                         + "."))));
         sections.add(new Listing(
                 "events",
-                (Checker.isNamed(failure.check()) ? "Some events of the run" : "Events that led to the failure")
+                (failure.isOfChecker(smallest.result()) ? "Some events of the run" : "Events that led to the failure")
                         + " (> sends, < receives, x> lost)",
                 events));
         ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()

@@ -13,7 +13,6 @@ import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -261,7 +260,7 @@ public final class Shrinker {
     /** A checker is written for the whole run, and may fail a correct program in a shorter one. */
     private void stopAfter(long nanos) {
         long end = (nanos / MILLI + 1) * MILLI;
-        if (end < best.result().virtualNanos() && !Checker.isNamed(wanted.check())) {
+        if (end < best.result().virtualNanos() && !wanted.isOfChecker(best.result())) {
             ScenarioDraft draft = best.draft().with("stop", "{at: " + Quantity.DURATION.text(end) + "}");
             for (String key : ImmutableList.of(FAULTS, WORKLOAD)) {
                 draft = draft.withList(

@@ -25,7 +25,8 @@ public record Check<C extends Record>(Algorithm<C, ?, ?> algorithm, CheckDefinit
                 new CheckDefinition<C>(
                         name(),
                         definition.doc(),
-                        (run, shared) -> condition(run, shared).after(trigger)));
+                        (run, shared) -> condition(run, shared).after(trigger),
+                        definition.traits()));
     }
 
     /** Creates the condition for a run. */

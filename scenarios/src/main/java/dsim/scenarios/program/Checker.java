@@ -2,6 +2,7 @@ package dsim.scenarios.program;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
@@ -60,12 +61,11 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
 
     /** The check as the expectations of a scenario hold it. */
     public CheckDefinition<C> definition() {
-        return new CheckDefinition<>("checker " + file, DOC, this);
-    }
-
-    /** Whether the name of a check in a result belongs to a checker. */
-    public static boolean isNamed(String check) {
-        return check.startsWith("finally checker ");
+        return new CheckDefinition<>(
+                "checker " + file,
+                DOC,
+                this,
+                ImmutableSet.of(CheckDefinition.Trait.TRUE_AT_FIRST, CheckDefinition.Trait.FALSE_DURING_UPDATES));
     }
 
     /** Whether a scenario has a checker. */

@@ -241,7 +241,7 @@ public final class FailureStory {
     /** If a fact has caused the failure, only the earlier facts on its topic matter. */
     private List<Moment> facts() {
         Optional<TraceEvent> cause = failure.cause().filter(event -> event.subject() instanceof Property.Event);
-        Optional<List<String>> topic =
+        Optional<String> topic =
                 cause.flatMap(event -> StoryFact.in(event.subject())).map(StoryFact::topic);
         long last = cause.map(TraceEvent::index).orElse(Long.MAX_VALUE);
         List<TraceEvent> facts = changes.stream()

@@ -6,6 +6,7 @@ import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import java.util.function.Consumer;
 
@@ -24,7 +25,8 @@ public final class GossipMetrics {
         return peer -> peer.check(
                         "no-duplicate-delivery",
                         "no peer accepts a message twice, or its own. The check is vacuous if no message was delivered",
-                        run -> GossipChecks.noDuplicateDelivery())
+                        run -> GossipChecks.noDuplicateDelivery(),
+                        Trait.INVARIANT)
                 .check(
                         "everyone-heard",
                         "every message has reached all peers that had joined and are still up."
@@ -39,7 +41,8 @@ public final class GossipMetrics {
                 .check(
                         "no-false-deaths",
                         "no live peer is declared dead. The check is vacuous if no peer has a neighbour",
-                        run -> GossipChecks.noFalseDeaths())
+                        run -> GossipChecks.noFalseDeaths(),
+                        Trait.INVARIANT)
                 .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
                 .metric(DELIVERIES.metric(
                         "gossip.coverage",

@@ -8,6 +8,7 @@ import dsim.actor.ByteString;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Param;
@@ -76,11 +77,13 @@ public final class ProgramAlgorithm {
                             "at-most-one-leader",
                             "two live nodes never lead together for longer than 'handover'."
                                     + " The check is vacuous if no node has led",
-                            (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run))
+                            (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run),
+                            Trait.INVARIANT)
                     .check(
                             "has-leader",
                             "a live node leads, whether or not the others know it. The check is never vacuous",
-                            (run, shared) -> LeaderChecks.atLeastOne(shared.of(LEADERS)))
+                            (run, shared) -> LeaderChecks.atLeastOne(shared.of(LEADERS)),
+                            Trait.GIVES_WAY)
                     .check(
                             "two-leaders",
                             "two live nodes lead at once. The check is never vacuous",
@@ -89,39 +92,55 @@ public final class ProgramAlgorithm {
                             "agreement",
                             "no two decisions for a key differ, even across a restart."
                                     + " The check is vacuous unless two nodes decide for the same key",
-                            run -> Property.agreement())
+                            run -> Property.agreement(),
+                            Trait.INVARIANT,
+                            Trait.TRUE_AT_FIRST)
                     .check(
                             "same-order",
                             "no two nodes deliver two messages in different orders."
                                     + " The check is vacuous unless two nodes deliver the same two messages",
-                            run -> Property.sameOrder())
+                            run -> Property.sameOrder(),
+                            Trait.INVARIANT,
+                            Trait.TRUE_AT_FIRST)
                     .check(
                             "exactly-once",
                             "every node that stayed up has delivered, once, what any node has delivered."
                                     + " The check is vacuous if nothing was delivered, or if only one of several nodes delivered",
-                            run -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run)))
+                            run -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run)),
+                            Trait.TRUE_AT_FIRST,
+                            Trait.FALSE_DURING_UPDATES)
                     .check(
                             "mutual-exclusion",
                             "no lock ever has two holders. A crash releases the lock."
                                     + " The check is vacuous unless a lock changes its holder and is held for some time",
                             run -> run.config().edition().has(Behaviour.LATE_RELEASES)
                                     ? new LateReleases()
-                                    : Property.mutualExclusion())
+                                    : Property.mutualExclusion(),
+                            Trait.INVARIANT,
+                            Trait.TRUE_AT_FIRST)
                     .check(
                             "same-state",
                             "the last states of all running nodes are equal."
                                     + " The check is vacuous unless all nodes with a rule for 'state', and at least two, report a state",
-                            run -> new ProgramStates(reporting(WatchRule.Key.STATE, run)))
+                            run -> new ProgramStates(reporting(WatchRule.Key.STATE, run)),
+                            Trait.FALSE_DURING_UPDATES,
+                            Trait.GIVES_WAY)
                     .check(
                             "unique",
                             "no value is reported twice, even across a restart."
                                     + " The check is vacuous with fewer than two values",
-                            run -> Property.unique())
+                            run -> Property.unique(),
+                            Trait.INVARIANT,
+                            Trait.TRUE_AT_FIRST,
+                            Trait.GIVES_WAY)
                     .check(
                             "one-leader-per-term",
                             "no two nodes lead in the same term."
                                     + " The check is vacuous if no term had a leader, or if there is only one node",
-                            run -> Property.oneLeaderPerTerm(reporting(WatchRule.Key.TERM, run)))
+                            run -> Property.oneLeaderPerTerm(reporting(WatchRule.Key.TERM, run)),
+                            Trait.INVARIANT,
+                            Trait.TRUE_AT_FIRST,
+                            Trait.GIVES_WAY)
                     .metric(
                             "election.messages",
                             MetricDefinition.Unit.COUNT,
