@@ -20,7 +20,10 @@ final class Agreement extends SafetyCondition {
             count();
             Decision first = firstByKey.computeIfAbsent(decided.key(), key -> new Decision(decided.value(), now));
             if (!first.value.equals(decided.value())) {
-                contradict(first.evidence, now, first.evidence + ", but " + now);
+                contradict(
+                        first.evidence,
+                        now,
+                        first.evidence + ", but " + now + Evidence.difference(first.value, decided.value()));
             } else if (!first.evidence.process().equals(now.process())) {
                 compared();
             }

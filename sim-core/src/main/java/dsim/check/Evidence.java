@@ -1,5 +1,6 @@
 package dsim.check;
 
+import com.google.common.base.Strings;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
@@ -7,6 +8,9 @@ import java.util.Optional;
 
 /** An event of a {@link Property} with its process and time. */
 record Evidence(Party process, long atNanos, Property.Event event) {
+
+    private static final int QUOTED_MAX = 240;
+    private static final int CONTEXT = 20;
 
     /**
      * A node, or a thread that acts as a process.
@@ -39,9 +43,30 @@ record Evidence(Party process, long atNanos, Property.Event event) {
         return process.node();
     }
 
+    /** Leaves out the middle of a string that is too long to be quoted. */
+    static String shortened(String text) {
+        return text.length() <= QUOTED_MAX
+                ? text
+                : text.substring(0, QUOTED_MAX / 4) + " ... " + text.substring(text.length() - QUOTED_MAX / 4);
+    }
+
+    /** Shows where two values differ, as a further clause, if they are too long to be quoted in full. */
+    static String difference(String one, String other) {
+        if (Math.max(one.length(), other.length()) <= QUOTED_MAX / 2) {
+            return "";
+        }
+        int at = Strings.commonPrefix(one, other).length();
+        return "; they differ at character " + Numbers.grouped(at + 1L) + ": " + around(one, at) + " and "
+                + around(other, at);
+    }
+
+    private static String around(String text, int at) {
+        return "'" + text.substring(Math.max(0, at - CONTEXT), Math.min(text.length(), at + CONTEXT)) + "'";
+    }
+
     /** Describes what the node did, such as {@code decided x at 1.000 s ('the value is x')}. */
     String action() {
-        return event + " at " + Numbers.fixed(atNanos / 1e9, 3) + " s"
+        return shortened(event.toString()) + " at " + Numbers.fixed(atNanos / 1e9, 3) + " s"
                 + (event.line().isEmpty() ? "" : " ('" + event.line() + "')");
     }
 

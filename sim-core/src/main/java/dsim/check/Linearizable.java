@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -34,12 +35,18 @@ public final class Linearizable implements Expectation {
         }
     }
 
+    private static final int QUOTED_MAX = 8;
+
+    private static final String INITIAL_VALUE =
+            ". Nobody had written that value. If it is the initial value, let a client write it"
+                    + " before the first read, or let the store report a finished put of it when it first starts";
+
     private record Caller(Address node, long id) {}
 
     private final String name;
     private final Model model;
-    private final ListMultimap<String, HistorySearch.Call> calls = LinkedListMultimap.create();
-    private final Map<Caller, HistorySearch.Call> open = new HashMap<>();
+    private final ListMultimap<String, Call> calls = LinkedListMultimap.create();
+    private final Map<Caller, Call> open = new HashMap<>();
     private long position;
 
     /** A result of a compare-and-set that was neither true nor false. */
@@ -59,16 +66,17 @@ public final class Linearizable implements Expectation {
         position++;
         Caller caller = new Caller(event.node(), operation.id());
         if (operation instanceof Operation.Done done) {
-            HistorySearch.Call call = open.remove(caller);
+            Call call = open.remove(caller);
             if (call != null && call.accepts(done.value())) {
                 call.end(position, event.timeNanos(), done.value());
             } else if (call != null) {
                 unclearResult = Optional.of(done.value().orElse("nothing"));
             }
         } else if (operation instanceof Operation.Failed) {
-            Optional.ofNullable(open.remove(caller)).ifPresent(call -> call.fail(position, event.timeNanos()));
+            // the call stays open, because the client may still get an answer from another server
+            Optional.ofNullable(open.get(caller)).ifPresent(call -> call.fail(position, event.timeNanos()));
         } else {
-            HistorySearch.Call call = new HistorySearch.Call(event.node(), operation, position, event.timeNanos());
+            Call call = new Call(event.node(), operation, position, event.timeNanos());
             open.put(caller, call);
             calls.put(model == Model.MAP ? call.key() : "", call);
         }
@@ -81,7 +89,7 @@ public final class Linearizable implements Expectation {
 
     /** Whether a read or a compare-and-set was answered. Without one, every history is linearizable. */
     public boolean hasAnsweredRead() {
-        return calls.values().stream().anyMatch(HistorySearch.Call::hasObserved);
+        return calls.values().stream().anyMatch(Call::hasObserved);
     }
 
     @Override
@@ -91,44 +99,30 @@ public final class Linearizable implements Expectation {
         }
         boolean isUndecided = false;
         for (String key : calls.keySet()) {
-            ImmutableList<HistorySearch.Call> history = ImmutableList.copyOf(calls.get(key));
-            HistorySearch.Result result = HistorySearch.of(history);
+            ImmutableList<Call> history = ImmutableList.copyOf(calls.get(key));
+            HistorySearch.Result result = new HistorySearch().decide(history);
             isUndecided |= result == HistorySearch.Result.UNDECIDED;
             if (result == HistorySearch.Result.CONTRADICTORY) {
-                ImmutableList<HistorySearch.Call> smallest = SmallestHistory.of(history);
-                HistorySearch.Call last = smallest.reverse().stream()
-                        .filter(HistorySearch.Call::isFinished)
-                        .findFirst()
-                        .orElseThrow();
-                return new Verdict(
-                        name,
-                        false,
-                        calls.size(),
-                        last.endNanos(),
-                        last.node(),
-                        "no order explains "
-                                + smallest.stream()
-                                        .map(HistorySearch.Call::toString)
-                                        .collect(Collectors.joining(", ")),
-                        Optional.empty(),
-                        smallest.stream()
-                                .map(HistorySearch.Call::node)
-                                .distinct()
-                                .collect(ImmutableList.toImmutableList()),
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        smallest.stream().map(HistorySearch.Call::begin).collect(ImmutableList.toImmutableList()));
+                return failure(history);
             }
         }
         if (unclearResult.isPresent()) {
             return undecided(endNanos, "a cas ended with '" + unclearResult.get() + "'")
                     .advising("Let it end with true or false, or give it no end if its result is unknown");
         } else if (isUndecided) {
-            return undecided(endNanos, "undecided: too many operations overlap for the search");
+            return undecided(endNanos, "undecided: too many operations overlap for the search")
+                    .advising("Write each value only once and avoid compare-and-set, so that no search is needed");
         }
-        long answered =
-                calls.values().stream().filter(HistorySearch.Call::isFinished).count();
+        long answered = calls.values().stream().filter(Call::isFinished).count();
+        if (hasAnsweredRead() && calls.values().stream().noneMatch(Linearizable::showsStoredValue)) {
+            return Verdict.of(
+                            name,
+                            true,
+                            new Judged(0, "operation"),
+                            endNanos,
+                            "no write succeeded, and no read found a value")
+                    .advising("Let the clients write at a time when the store accepts it");
+        }
         return Verdict.of(
                 name,
                 true,
@@ -137,6 +131,47 @@ public final class Linearizable implements Expectation {
                 Numbers.grouped(answered) + " of " + Numbers.counted(calls.size(), "operation")
                         + (answered == 1 ? " was" : " were") + " answered"
                         + (hasAnsweredRead() ? "" : ", but no read"));
+    }
+
+    private static boolean showsStoredValue(Call call) {
+        return (call.hasWritten() && call.written().isPresent())
+                || (call.hasSeenValue() && call.sought().isPresent());
+    }
+
+    private Verdict failure(ImmutableList<Call> history) {
+        ImmutableList<Call> smallest = SmallestHistory.of(history);
+        int answered = (int) smallest.stream().filter(Call::isFinished).count();
+        Call last = smallest.get(answered - 1);
+        List<Call> quoted = smallest.stream()
+                .skip(Math.max(0, answered - QUOTED_MAX))
+                .limit(QUOTED_MAX)
+                .toList();
+        int more = smallest.size() - quoted.size();
+        return new Verdict(
+                name,
+                false,
+                calls.size(),
+                last.endNanos(),
+                last.node(),
+                "no order explains " + quoted.stream().map(Call::toString).collect(Collectors.joining(", "))
+                        + (more == 0 ? "" : ", together with " + Numbers.counted(more, "other operation"))
+                        + (mayHaveSeenInitialValue(last, history) ? INITIAL_VALUE : ""),
+                Optional.empty(),
+                quoted.stream().map(Call::node).distinct().collect(ImmutableList.toImmutableList()),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                quoted.stream().map(Call::begin).collect(ImmutableList.toImmutableList()));
+    }
+
+    /** Whether a call has seen a value that nobody had tried to write, before any answer had shown what is stored. */
+    private static boolean mayHaveSeenInitialValue(Call read, List<Call> history) {
+        return read.hasSeenValue()
+                && history.stream()
+                        .noneMatch(call -> call.end() < read.begin() && (call.hasWritten() || call.hasSeenValue()))
+                && history.stream()
+                        .noneMatch(call ->
+                                call.begin() < read.end() && call.written().equals(read.sought()));
     }
 
     private Verdict undecided(long atNanos, String explanation) {

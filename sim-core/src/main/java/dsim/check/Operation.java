@@ -27,7 +27,10 @@ public sealed interface Operation extends Observation {
      */
     record CompareAndSet(long id, String key, Optional<String> expected, Optional<String> value) implements Operation {}
 
-    /** An operation ends, and certainly had no effect. Do not emit this after a timeout, because the effect may still come. */
+    /**
+     * An operation ends, and certainly had no effect. Do not emit this after a timeout, because the effect may still come. If the client
+     * then asks another server, a later {@link Done} completes the operation after all.
+     */
     record Failed(long id) implements Operation {}
 
     /**

@@ -20,7 +20,7 @@ final class SameState implements Condition {
     private record Report(String value, Evidence evidence) {}
 
     /** A node whose last report on a key differs from the report of a witness, or is missing. */
-    private record Difference(Evidence witness, Address node, Optional<Report> own) {}
+    private record Difference(Report witness, Address node, Optional<Report> own) {}
 
     private final ImmutableSet<Address> members;
 
@@ -72,7 +72,7 @@ final class SameState implements Condition {
                 .forEach((node, state) -> witnesses.forEach((key, witness) -> {
                     Report own = state.get(key);
                     if (own == null || !own.value.equals(witness.value)) {
-                        differences.add(new Difference(witness.evidence, node, Optional.ofNullable(own)));
+                        differences.add(new Difference(witness, node, Optional.ofNullable(own)));
                     }
                 }));
         return differences;
@@ -114,9 +114,9 @@ final class SameState implements Condition {
     @Override
     public String explanation() {
         return contradiction()
-                .map(each -> each.witness + ", but "
+                .map(each -> each.witness.evidence + ", but "
                         + each.own
-                                .map(own -> own.evidence.toString())
+                                .map(own -> own.evidence + Evidence.difference(each.witness.value, own.value))
                                 .orElse(each.node.host() + " never reported that key"))
                 .orElseGet(() -> reporting() < 2
                         ? "fewer than two running nodes reported a state"
@@ -131,7 +131,7 @@ final class SameState implements Condition {
     @Override
     public ImmutableList<Address> involved() {
         return contradiction()
-                .map(each -> ImmutableList.of(each.witness.node()))
+                .map(each -> ImmutableList.of(each.witness.evidence.node()))
                 .orElse(ImmutableList.of());
     }
 

@@ -1,15 +1,18 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
-import dsim.check.HistorySearch.Call;
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Reduces a history that is not linearizable to the few calls that contradict each other. */
 final class SmallestHistory {
@@ -19,22 +22,29 @@ final class SmallestHistory {
     /** Removes ever smaller parts, as long as the rest is contradictory. Returns the rest in the order of the ends. */
     static ImmutableList<Call> of(ImmutableList<Call> history) {
         ImmutableList<Call> rest = prefix(history);
+        HistorySearch search = new HistorySearch();
+        Function<List<Call>, HistorySearch.Result> test =
+                Zones.of(rest) == HistorySearch.Result.CONTRADICTORY ? search::decideByZones : search::decide;
         ImmutableList<Call> before;
         do {
             before = rest;
             for (int size = rest.size(); size > 0; size /= 2) {
-                rest = withoutParts(rest, size);
+                rest = withoutParts(rest, size, search, test);
             }
         } while (!rest.equals(before));
         return ImmutableList.sortedCopyOf(Comparator.comparingLong(Call::end), rest);
     }
 
-    private static ImmutableList<Call> withoutParts(ImmutableList<Call> calls, int size) {
+    private static ImmutableList<Call> withoutParts(
+            ImmutableList<Call> calls,
+            int size,
+            HistorySearch search,
+            Function<List<Call>, HistorySearch.Result> test) {
         ImmutableList<Call> rest = calls;
         int from = 0;
-        while (from < rest.size()) {
+        while (from < rest.size() && search.hasBudget()) {
             ImmutableList<Call> smaller = without(rest, from, Math.min(from + size, rest.size()));
-            if (!smaller.equals(rest) && HistorySearch.of(smaller) == HistorySearch.Result.CONTRADICTORY) {
+            if (!smaller.equals(rest) && test.apply(smaller) == HistorySearch.Result.CONTRADICTORY) {
                 rest = smaller;
             } else {
                 from += size;
@@ -55,43 +65,54 @@ final class SmallestHistory {
                 .max(Comparator.comparingLong(Call::end))
                 .ifPresent(part::remove);
         List<Call> others = calls.stream().filter(call -> !part.contains(call)).toList();
-        Set<Optional<String>> seen = others.stream()
-                .filter(call -> call.dependsOnValue() && !call.isMismatch())
-                .map(Call::sought)
-                .collect(ImmutableSet.toImmutableSet());
-        List<Predicate<Call>> mismatches = others.stream()
-                .filter(Call::isMismatch)
-                .map(call -> mayExplain(call, others))
-                .toList();
-        Predicate<Call> isNeeded = call -> !call.isRead() && seen.contains(call.written())
-                || mismatches.stream().anyMatch(each -> each.test(call));
+        Predicate<Call> isNeeded = mayHaveBeenSeen(calls, others);
         return calls.stream()
                 .filter(call -> !part.contains(call) || isNeeded.test(call))
                 .map(call -> part.contains(call) ? call.withoutComparison() : call)
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Selects the writes that may have caused a mismatch: they store another value, which was not certainly overwritten before. */
-    private static Predicate<Call> mayExplain(Call mismatch, List<Call> others) {
-        long overwritten = others.stream()
-                .filter(call -> call.mayWrite() && call.end() < mismatch.begin())
-                .mapToLong(Call::begin)
-                .max()
-                .orElse(0);
-        return call -> call.mayWrite()
-                && call.end() > overwritten
-                && call.begin() < mismatch.end()
-                && !call.written().equals(mismatch.sought());
+    /**
+     * Selects the writes that the remaining calls may have seen, because no remaining write had certainly overwritten them. The last
+     * write of a value that was seen is always selected, since it shows where the value came from.
+     */
+    private static Predicate<Call> mayHaveBeenSeen(List<Call> calls, List<Call> remaining) {
+        TreeMap<Long, Long> overwrittenAt = new TreeMap<>();
+        remaining.stream().filter(Call::hasWritten).forEach(write -> overwrittenAt.put(write.end(), write.begin()));
+        Map<Optional<String>, Long> seenSince = new HashMap<>();
+        List<Predicate<Call>> mismatches = new ArrayList<>();
+        for (Call reader : Iterables.filter(remaining, Call::dependsOnValue)) {
+            Map.Entry<Long, Long> write = overwrittenAt.floorEntry(reader.begin());
+            long since = write == null ? 0 : write.getValue();
+            if (reader.isMismatch()) {
+                mismatches.add(call -> call.end() > since
+                        && call.begin() < reader.end()
+                        && !call.written().equals(reader.sought()));
+            } else {
+                seenSince.merge(reader.sought(), since, Math::min);
+            }
+        }
+        Map<Optional<String>, Long> lastEnds = new HashMap<>();
+        calls.stream()
+                .filter(call -> call.mayWrite() && seenSince.containsKey(call.written()))
+                .forEach(call -> lastEnds.merge(call.written(), call.end(), Math::max));
+        lastEnds.forEach((value, end) -> seenSince.merge(value, end, Math::min));
+        return call -> {
+            Long since = seenSince.get(call.written());
+            return (!call.isRead() && since != null && call.end() >= since)
+                    || (call.mayWrite() && mismatches.stream().anyMatch(each -> each.test(call)));
+        };
     }
 
     /** The calls up to the first end that makes the history contradictory. */
     private static ImmutableList<Call> prefix(ImmutableList<Call> history) {
         long[] ends = history.stream().mapToLong(Call::end).sorted().toArray();
+        HistorySearch search = new HistorySearch();
         int consistent = -1;
         int contradictory = ends.length - 1;
         while (contradictory - consistent > 1) {
             int middle = (consistent + contradictory) >>> 1;
-            if (HistorySearch.of(until(history, ends[middle])) == HistorySearch.Result.CONTRADICTORY) {
+            if (search.decide(until(history, ends[middle])) == HistorySearch.Result.CONTRADICTORY) {
                 contradictory = middle;
             } else {
                 consistent = middle;
@@ -103,7 +124,7 @@ final class SmallestHistory {
     private static ImmutableList<Call> until(ImmutableList<Call> history, long end) {
         return history.stream()
                 .filter(call -> call.begin() <= end)
-                .flatMap(call -> call.end() <= end ? Stream.of(call) : Stream.of(call.unfinished()))
+                .map(call -> call.end() <= end ? call : call.unfinished())
                 .collect(ImmutableList.toImmutableList());
     }
 }

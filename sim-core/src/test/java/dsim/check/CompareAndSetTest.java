@@ -1,10 +1,9 @@
 package dsim.check;
 
+import static dsim.check.RandomHistory.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.actor.Address;
-import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,18 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Histories with compare-and-set and failed operations, compared with a search through all orders. */
 class CompareAndSetTest {
 
-    private static final Address CLIENT = Address.of("c", 1);
     private static final Optional<String> TRUE = Optional.of("True");
     private static final Optional<String> FALSE = Optional.of("FALSE");
-
-    /** The time of each event is its position, from 1. */
-    private static Verdict verdict(List<Operation> history) {
-        Linearizable check = new Linearizable("linearizable", Linearizable.Model.REGISTER);
-        for (int i = 0; i < history.size(); i++) {
-            check.on(new TraceEvent().set(TraceEvent.Kind.OBSERVATION, i + 1, CLIENT, history.get(i)));
-        }
-        return check.verdict(history.size());
-    }
 
     private static Optional<String> value(int number) {
         return number == 0 ? Optional.empty() : Optional.of("v" + number);
@@ -84,7 +73,7 @@ class CompareAndSetTest {
     }
 
     /** Tries each operation that begins before the first end as the first one to take effect. */
-    private static boolean isExplained(List<Operation> history, Optional<String> stored) {
+    static boolean isExplained(List<Operation> history, Optional<String> stored) {
         return history.isEmpty()
                 || history.stream()
                         .takeWhile(event -> !isEnd(event))

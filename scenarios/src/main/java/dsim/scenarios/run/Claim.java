@@ -29,9 +29,7 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
 
     private String generalAdvice() {
         if (expectation instanceof Linearizable history) {
-            if (history.hasAnsweredRead()) {
-                return "Use fewer clients at a time, or more keys";
-            } else if (history.isEmpty()) {
+            if (history.isEmpty()) {
                 return isOfPrograms
                         ? "Add 'watch' rules whose 'begin' and 'end' match the clients' lines"
                         : "Add a workload, or let the nodes reach each other so that they accept it";
