@@ -4,11 +4,15 @@ import com.google.common.base.Strings;
 import com.google.common.base.Suppliers;
 import dsim.document.Numbers;
 import dsim.sim.socket.ProgramException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A regular expression whose search ends soon. Java's matcher defines the syntax and is tried first, with a budget. Where it runs
@@ -50,18 +54,29 @@ final class Expression {
      * @throws ProgramException if neither matcher can tell
      */
     Optional<IntFunction<String>> match(String text, boolean isWhole) {
+        return search(text, isWhole, 1).stream().findFirst();
+    }
+
+    /** The groups of every match in a text. */
+    List<IntFunction<String>> matches(String text) {
+        return search(text, false, Integer.MAX_VALUE);
+    }
+
+    private List<IntFunction<String>> search(String text, boolean isWhole, int most) {
         try {
-            return backtrack(text, isWhole, READS_PER_CHARACTER * (text.length() + 1));
+            return backtrack(text, isWhole, most, READS_PER_CHARACTER * (text.length() + 1));
         } catch (OutOfBudget | StackOverflowError first) {
-            return linear.get().isPresent()
-                    ? groups(linear.get().get().matcher(text), isWhole)
-                    : lastResort(text, isWhole);
+            if (linear.get().isEmpty()) {
+                return lastResort(text, isWhole, most);
+            }
+            com.google.re2j.Matcher found = linear.get().get().matcher(text);
+            return collect(isWhole ? found::matches : found::find, found::group, most);
         }
     }
 
-    private Optional<IntFunction<String>> lastResort(String text, boolean isWhole) {
+    private List<IntFunction<String>> lastResort(String text, boolean isWhole, int most) {
         try {
-            return backtrack(text, isWhole, READS_MAX);
+            return backtrack(text, isWhole, most, READS_MAX);
         } catch (OutOfBudget | StackOverflowError e) {
             throw new ProgramException(
                     "the pattern '" + pattern + "' needs too many steps for a text of "
@@ -71,17 +86,22 @@ final class Expression {
         }
     }
 
-    private Optional<IntFunction<String>> backtrack(String text, boolean isWhole, int budget) {
+    private List<IntFunction<String>> backtrack(String text, boolean isWhole, int most, int budget) {
         Matcher found = pattern.matcher(new Metered(text, budget));
-        return (isWhole ? found.matches() : found.find())
-                ? Optional.of(number -> Strings.nullToEmpty(found.group(number)))
-                : Optional.empty();
+        return collect(isWhole ? found::matches : found::find, found::group, most);
     }
 
-    private static Optional<IntFunction<String>> groups(com.google.re2j.Matcher found, boolean isWhole) {
-        return (isWhole ? found.matches() : found.find())
-                ? Optional.of(number -> Strings.nullToEmpty(found.group(number)))
-                : Optional.empty();
+    /** Copies the groups of each match, since a matcher forgets them when it goes on. */
+    private List<IntFunction<String>> collect(BooleanSupplier next, IntFunction<String> group, int most) {
+        List<IntFunction<String>> matches = new ArrayList<>();
+        while (matches.size() < most && next.getAsBoolean()) {
+            List<String> texts = IntStream.rangeClosed(0, groups())
+                    .mapToObj(group)
+                    .map(Strings::nullToEmpty)
+                    .toList();
+            matches.add(texts::get);
+        }
+        return matches;
     }
 
     /**

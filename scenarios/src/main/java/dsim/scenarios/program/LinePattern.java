@@ -3,7 +3,9 @@ package dsim.scenarios.program;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import dsim.node.Behaviour;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -80,6 +82,16 @@ public final class LinePattern {
                 .map(groups -> groups.apply(number))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The groups of each match in a line after the first match. */
+    Stream<IntFunction<String>> laterMatches(String line) {
+        return forms(line)
+                .map(pattern::matches)
+                .filter(matches -> !matches.isEmpty())
+                .limit(1)
+                .flatMap(List::stream)
+                .skip(1);
     }
 
     private Stream<String> forms(String line) {

@@ -10,6 +10,7 @@ import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -187,12 +188,32 @@ public record WatchRule(
                 || !content.map(sought -> sought.isIn(message.content())).orElse(true)) {
             return ImmutableMap.of();
         }
+        return filled(
+                message,
+                expand,
+                number -> content.map(sought -> sought.group(message.content(), number))
+                        .orElseGet(() -> pattern.groupInWord(message.type(), number)));
+    }
+
+    /** The values of each match in a line after the first match. */
+    public Stream<ImmutableMap<Key, String>> readOn(String line, Function<Template, String> expand) {
+        return pattern.laterMatches(line)
+                .map(groups -> filled(GROUP, expand, number -> groups.apply(Integer.parseInt(number))));
+    }
+
+    /** The values of each match in the content of a message after the first match. */
+    public Stream<ImmutableMap<Key, String>> readOn(Message message, Function<Template, String> expand) {
+        return content.stream()
+                .flatMap(sought -> sought.laterMatches(message.content()))
+                .map(groups -> filled(message, expand, groups));
+    }
+
+    private ImmutableMap<Key, String> filled(
+            Message message, Function<Template, String> expand, IntFunction<String> groups) {
         return filled(OF_MESSAGE, expand, name -> switch (name) {
             case "sender" -> message.sender();
             case "receiver" -> message.receiver();
-            default ->
-                content.map(sought -> sought.group(message.content(), Integer.parseInt(name)))
-                        .orElseGet(() -> pattern.groupInWord(message.type(), Integer.parseInt(name)));
+            default -> groups.apply(Integer.parseInt(name));
         });
     }
 

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import dsim.document.Numbers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,12 +115,12 @@ class ProgramOverlayIT {
 
     @Test
     void warnsOfAValueThatNamesNoSingleNode() throws IOException {
-        peers(3, "print('add', [6001, 6002])", "", "");
+        peers(3, "print('add', [7001, 7002])", "", "");
 
         JsonNode result = run("s.yaml");
 
         assertEquals(0, result.requiredAt("/metrics/overlay.edges/value").asInt());
-        assertTrue(result.get("warnings").toString().contains("link: [6001, 6002]"), result.toString());
+        assertTrue(result.get("warnings").toString().contains("link: 7001"), result.toString());
     }
 
     @Test
@@ -169,4 +170,52 @@ class ProgramOverlayIT {
                 metrics.at("/overlay.alpha/value").asDouble(),
                 1e-9);
     }
+
+    @Test
+    void usesEveryMatchInALineAndEveryNodeInAValue() throws IOException {
+        peers(12, """
+            time.sleep(1)
+            if n == 1:
+                print("add", [])
+                print("add", [("127.0.0.1", 6002, 12), ("127.0.0.1", 6003, 12)])
+                print("add", [{"ip": "localhost", "port": 6004, "degree": 12}, {"ip": "localhost", "port": 6005}])
+                print("add p6 p7")
+                print("add", {8, 9})
+                print("met <6010> and <6011>")
+                print("drop", [6002, 6004])
+            """, ", {line: '<(\\d+)>', link: $1}", "");
+
+        assertEquals(Set.of("p1-p3", "p1-p5", "p1-p6", "p1-p7", "p1-p8", "p1-p9", "p1-p10", "p1-p11"), links());
+        JsonNode report = run("s.yaml");
+        assertEquals(0, report.get("warnings").size());
+        assertTrue(report.at("/answer/0").asString().contains("3 of the 12"));
+        assertEquals(
+                1,
+                run("s.yaml --set nodes.p.edition=5")
+                        .at("/metrics/overlay.edges/value")
+                        .asInt());
+    }
+
+    @Test
+    void takesNoDegreeForANeighbour() throws IOException {
+        peers(3, """
+            if n == 1:
+                for value in ((6002, 3), [6002, 3], {2: 3}, "2 with degree 3"):
+                    print("add", value)
+            """, "", "");
+
+        assertEquals(Set.of(), links());
+        assertEquals(1, run("s.yaml").get("warnings").size());
+    }
+
+@Test
+void quotesThePValueOfTheExportedOverlay() throws IOException {
+peers(8, "print('add', n // 3 + 1)", "", "");
+lab.dsim("export s.yaml --format overlay --out o.graphml");
+
+JsonNode study = JsonMapper.shared().readTree(lab.dsim("measure powerlaw o.graphml --json").out());
+
+String answer = run("s.yaml").get("answer").toString();
+assertTrue(answer.contains("p = " + Numbers.fixed(study.get("p").asDouble(), 2)), answer + study.get("p"));
+}
 }

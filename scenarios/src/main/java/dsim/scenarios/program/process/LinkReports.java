@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Ints;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.watch.Identities;
@@ -14,17 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * Finds the nodes that the values of {@code link} and {@code unlink} name, for all processes of a run. A value may be the name,
  * identity, address, port or number of a node.
  */
 final class LinkReports {
-
-    /** A host or a port, in a value such as {@code localhost/127.0.0.1:6001} or {@code ('127.0.0.1', 6001)}. */
-    private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
 
     private static final int QUOTED = 60;
 
@@ -51,7 +47,25 @@ final class LinkReports {
         nodesByIdentity.put(Identities.normalized(identity), node.name());
     }
 
+    /** The neighbours that a value lists. Several words stay together if they may be an identity that a node prints later. */
+    List<String> neighbours(ProgramNode node, Host host, String value) {
+        if (!node.config().edition().has(Behaviour.LISTS_OF_LINKS)
+                || find(node, host, value).isPresent()) {
+            return List.of(value);
+        }
+        List<String> items =
+                NeighbourList.split(value, word -> host.resolve(word).isPresent());
+        boolean mayBeIdentity = node.config().has(WatchRule.Key.ID)
+                && !items.isEmpty()
+                && items.stream().allMatch(item -> find(node, host, item).isEmpty());
+        return mayBeIdentity ? List.of(value) : items;
+    }
+
     void link(ProgramNode node, Machine machine, String value) {
+        neighbours(node, machine.host(), value).forEach(neighbour -> linkTo(node, machine, neighbour));
+    }
+
+    private void linkTo(ProgramNode node, Machine machine, String value) {
         Optional<String> other = find(node, machine.host(), value);
         if (other.isEmpty()) {
             unknown.put(node.name(), value);
@@ -93,8 +107,7 @@ final class LinkReports {
     }
 
     private Optional<String> find(ProgramNode reporter, Host host, String value) {
-        List<String> words =
-                WORD.matcher(value).results().map(MatchResult::group).toList();
+        List<String> words = NeighbourList.words(value);
         String word = words.size() == 1 ? words.get(0) : value;
         return Optional.of(word)
                 .filter(host::isNode)

@@ -42,8 +42,10 @@ final class ProgramOutput {
         if (fact instanceof ProgramObservation.Linked link) {
             run.links().link(node, machine, link.node());
         } else if (fact instanceof ProgramObservation.Unlinked link) {
-            if (!run.links().unlink(node, machine, link.node())) {
-                run.warn(node, run.links().warning(WatchRule.Key.UNLINK, link.node()));
+            for (String neighbour : run.links().neighbours(node, machine.host(), link.node())) {
+                if (!run.links().unlink(node, machine, neighbour)) {
+                    run.warn(node, run.links().warning(WatchRule.Key.UNLINK, neighbour));
+                }
             }
         } else {
             machine.emit(fact);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Applies the rules of {@code watch:} to the lines and messages of one process. */
 public final class Watch {
@@ -90,12 +91,18 @@ public final class Watch {
                 WatchRule.Source.LINE,
                 line,
                 rule -> rule.read(line, config.edition(), expand),
+                rule -> rule.readOn(line, expand),
                 statement -> copies.isNew(output, statement));
     }
 
     /** Reads a message that the node has sent or received. */
     public void onMessage(WatchRule.Source source, Message message) {
-        apply(source, message.toString(), rule -> rule.read(message, expand), statement -> true);
+        apply(
+                source,
+                message.toString(),
+                rule -> rule.read(message, expand),
+                rule -> rule.readOn(message, expand),
+                statement -> true);
     }
 
     /** For each kind of fact, the first rule that matches counts. */
@@ -103,6 +110,7 @@ public final class Watch {
             WatchRule.Source source,
             String quotation,
             Function<WatchRule, ImmutableMap<WatchRule.Key, String>> read,
+            Function<WatchRule, Stream<ImmutableMap<WatchRule.Key, String>>> readOn,
             Predicate<Statement> isNew) {
         Set<WatchRule.Key> given = EnumSet.noneOf(WatchRule.Key.class);
         for (WatchRule rule : Iterables.filter(config.watch(), each -> each.source() == source)) {
@@ -112,13 +120,26 @@ public final class Watch {
             } else {
                 idle.onMatch(group, rule, config.edition());
             }
-            values.forEach((key, value) -> {
-                if (key.isFact() && given.add(key) && isNew.test(new Statement(key, values))) {
-                    fact(key, value, values, Ascii.truncate(quotation, QUOTED, "..."))
-                            .ifPresent(facts);
+            for (WatchRule.Key key : values.keySet()) {
+                if (key.isFact() && given.add(key)) {
+                    Stream<ImmutableMap<WatchRule.Key, String>> later =
+                            usesEveryMatch(key) ? readOn.apply(rule) : Stream.empty();
+                    Stream.concat(Stream.of(values), later)
+                            .filter(match -> isNew.test(new Statement(key, match)))
+                            .forEachOrdered(match -> fact(
+                                            key,
+                                            match.getOrDefault(key, ""),
+                                            match,
+                                            Ascii.truncate(quotation, QUOTED, "..."))
+                                    .ifPresent(facts));
                 }
-            });
+            }
         }
+    }
+
+    private boolean usesEveryMatch(WatchRule.Key fact) {
+        return (fact == WatchRule.Key.LINK || fact == WatchRule.Key.UNLINK)
+                && config.edition().has(Behaviour.LISTS_OF_LINKS);
     }
 
     private Optional<Observation> fact(
