@@ -45,6 +45,21 @@ class Message(_Message):
     data = b""
 
 
+class _CutMessage(Message):
+    """A message whose content lacks its end. It notes whether the checker has read that content."""
+
+    was_read = False
+
+    def __getattribute__(self, name: str) -> Any:
+        if name == "content":
+            self.was_read = True
+        return super().__getattribute__(name)
+
+    def __iter__(self) -> Iterator[Any]:
+        self.was_read = True
+        return super().__iter__()
+
+
 class _Verdict(NamedTuple):
     status: str
     reason: str = ""
@@ -80,8 +95,9 @@ class Run:
     def __init__(self, data: dict[str, Any], content: BinaryIO) -> None:
         self.lines = [Line(at / 1e9, node, text) for at, node, text in data["lines"]]
         self.messages = []
-        for at, arrived, *rest, size in data["messages"]:
-            self.messages.append(Message(at / 1e9, None if arrived < 0 else arrived / 1e9, *rest))
+        for at, arrived, *rest, is_cut, size in data["messages"]:
+            create = _CutMessage if is_cut else Message
+            self.messages.append(create(at / 1e9, None if arrived < 0 else arrived / 1e9, *rest))
             self.messages[-1].data = content.read(size)
         self.faults = []
         for at, lasting, text, nodes, kind in data["faults"]:
@@ -189,8 +205,18 @@ def _record(name: str, points: float, verdict: _Verdict) -> dict[str, object]:
     }
 
 
+def _unless_cut(run: Run, verdict: _Verdict) -> _Verdict:
+    """A checker does not pass a run if it has read only the beginning of a message."""
+    for message in run.messages:
+        if verdict.status == PASSED and isinstance(message, _CutMessage) and message.was_read:
+            return _Verdict(OPEN, f"the content of {message.type} from {message.sender} is cut, so read its data")
+    return verdict
+
+
 def _judged(run: Run, rest: _Verdict) -> str:
     """The check is as bad as its worst part."""
+    rest = _unless_cut(run, rest)
+    run._duties = {name: (points, _unless_cut(run, each)) for name, (points, each) in run._duties.items()}
     parts = [each._replace(reason=f"{name}: {each.reason}") for name, (_, each) in run._duties.items()]
     whole = _record("", 0, _worst([*parts, rest]))
     return json.dumps([whole, *(_record(name, *duty) for name, duty in run._duties.items())], ensure_ascii=False)

@@ -301,6 +301,19 @@ class Judge:
             if cycle not in shown and any(cycle.path == other.path for other in shown):
                 self.run.leave_open(f"at {part[i].time:.1f} s, {cycle}, but {COPIES[kind]} seems to drop a valid quote")
 
+    def reports_no_loss(self, places: set[tuple[str, int]]) -> None:
+        """A losing result in the place of true results is a false report, unless other lines call it a loss."""
+        losses = {
+            cycle: tick
+            for tick in self.ticks
+            for cycle in tick.cycles
+            for number in self.results([tick], 1 / cycle.factor)
+            if number.place() in places and number in tick.computed and self.results([tick], cycle.factor)
+        }
+        if len(losses) >= 3:  # a single amount may match by chance
+            cycle, tick = next(iter(losses.items()))
+            self.run.leave_open(f"at {tick.time:.1f} s, {cycle}: check whether {tick.node} also reports it backwards")
+
     def reports_nothing_false(self) -> None:
         """A false report has an exchange, and a result of no profit in the place where true results stand."""
         places = {n.place() for t in self.ticks for cycle in t.cycles for n in self.results([t], cycle.factor)}
@@ -315,6 +328,7 @@ class Judge:
                 if any(self.notation.steps(earlier, rate) for rate in rates):
                     self.fail(tick, f"no cycle has a profit, but {tick.node} reports one", result)
                 doubts.append(tick)
+        self.reports_no_loss(places)
         part = self.parts["no-false"]
         for tick in doubts + [tick for tick in part[2:] if prints_more(tick, part[:2])]:
             self.run.leave_open(f"at {tick.time:.1f} s, no cycle has a profit: check whether {tick.node} reports one")

@@ -38,12 +38,12 @@ def is_shim(path: str) -> bool:
     return path.startswith(_SHIM)
 
 
-def portable(text: str) -> str:
+def portable(text: str, length_max: int = TEXT_MAX) -> str:
     """The text as a word of the channel, without what differs between processes and machines."""
     text = disk.hide_views(text).replace(_SHIM, "dsim_shim/").replace(_LIBRARY, "")
     if folder != os.sep and folder in text:
         text = re.sub(re.escape(folder) + r"(?![\w-])", ".", text.replace(folder + os.sep, ""))
-    return channel.encode(_MEMORY_ADDRESS.sub("0", text)[:TEXT_MAX])
+    return channel.encode(_MEMORY_ADDRESS.sub("0", text)[:length_max])
 
 
 def _position(path: str, line: int | None) -> str:

@@ -10,10 +10,14 @@ from os import read as real_read
 from os import write as real_write
 from typing import Any
 
-from . import channel, reports, scheduler
+from . import channel, edition, reports, scheduler
 from .patching import after_import, replace
 
-UNFINISHED_MAX = 1 << 14
+LINE_MAX = (1 << 20) + 1
+"""One character more than dsim reads, so that dsim notices a line that is too long."""
+
+UNFINISHED_MAX = 2 * LINE_MAX
+SHORT_UNFINISHED_MAX = 1 << 14
 
 
 class Keyboard:
@@ -28,14 +32,20 @@ class Lines:
 
     def __init__(self, file: str) -> None:
         self._file = file
-        self._unfinished = ""
+        self._unfinished = io.StringIO()
 
     def write(self, text: str) -> None:
-        *lines, self._unfinished = (self._unfinished + text).replace("\r", "\n").split("\n")
+        is_whole = edition.has("WHOLE_LINES")
+        length_max = LINE_MAX if is_whole else reports.TEXT_MAX
+        *lines, rest = text.replace("\r", "\n").split("\n")
+        if lines:
+            lines[0] = self._unfinished.getvalue() + lines[0]
+            self._unfinished = io.StringIO()
+        self._unfinished.write(rest)
         for line in lines:
             if line.strip():
-                channel.send("print", reports.portable(self._file), reports.portable(line))
-        if len(self._unfinished) > UNFINISHED_MAX:
+                channel.send("print", reports.portable(self._file), reports.portable(line, length_max))
+        if self._unfinished.tell() > (UNFINISHED_MAX if is_whole else SHORT_UNFINISHED_MAX):
             self.end_line()
 
     def end_line(self) -> None:

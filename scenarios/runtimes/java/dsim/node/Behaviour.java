@@ -97,6 +97,20 @@ public enum Behaviour {
 
     /** The rules {@code link} and {@code unlink} use every match in a line, and every node in a value. */
     LISTS_OF_LINKS(6),
+    /** Rules and checks read lines and messages of up to 2^20 characters, instead of only their beginning. */
+    WHOLE_LINES(6),
+    /** A check does not pass if dsim has cut, or could not place, something that the check would have read. */
+    GAPS_IN_EVIDENCE(6),
+    /** An operation that has failed goes on if the client sends it again, or prints an answer. */
+    RETRIED_OPERATIONS(6),
+    /** Several rules may read the states or decisions of different keys from one line. */
+    SEVERAL_KEYS_IN_A_LINE(6),
+    /** If a deadline begins when all faults are over, a line from before the fault does not meet it. */
+    FRESH_LINES_WHEN_CALM(6),
+    /** The role of the leader belongs to the node with the highest term. */
+    LEADER_OF_HIGHEST_TERM(6),
+    /** A leader may be named by its address or port. */
+    LEADERS_BY_ADDRESS(6),
     ;
 
     private final int firstEdition;

@@ -8,7 +8,11 @@ import java.io.OutputStream;
 /** Reports the lines of an output, except blank ones. */
 public final class Lines extends OutputStream {
 
-    private static final int UNFINISHED_MAX = 1 << 14;
+    /** One character more than dsim reads, so that dsim notices a line that is too long. */
+    private static final int LINE_MAX = (1 << 20) + 1;
+
+    private static final int UNFINISHED_MAX = 4 * LINE_MAX;
+    private static final int SHORT_UNFINISHED_MAX = 1 << 14;
 
     private final String file;
     private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
@@ -24,7 +28,7 @@ public final class Lines extends OutputStream {
             endLine();
         } else {
             unfinished.write(next);
-            if (unfinished.size() > UNFINISHED_MAX) {
+            if (unfinished.size() > (Edition.has(Behaviour.WHOLE_LINES) ? UNFINISHED_MAX : SHORT_UNFINISHED_MAX)) {
                 endLine();
             }
         }
@@ -41,7 +45,10 @@ public final class Lines extends OutputStream {
         String line = unfinished.toString(UTF_8);
         unfinished.reset();
         if (!line.isBlank()) {
-            Channel.send("print", Reports.portable(file), Reports.portable(line));
+            Channel.send(
+                    "print",
+                    Reports.portable(file),
+                    Edition.has(Behaviour.WHOLE_LINES) ? Reports.portable(line, LINE_MAX) : Reports.portable(line));
         }
     }
 }

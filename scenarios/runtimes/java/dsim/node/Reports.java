@@ -59,6 +59,10 @@ public final class Reports {
 
     /** The text as a word of the channel, without the paths that differ between machines. */
     public static String portable(String text) {
+        return portable(text, TEXT_MAX);
+    }
+
+    static String portable(String text, int lengthMax) {
         String shown = text.contains(cache) ? text.replaceAll(Pattern.quote(cache) + "/[^/]*", "dsim-cache") : text;
         for (Map.Entry<String, String> each : DIRECTORIES.entrySet()) {
             String real = each.getKey();
@@ -70,7 +74,7 @@ public final class Reports {
                                 name.isEmpty() ? "." : Matcher.quoteReplacement(name));
             }
         }
-        return Channel.encode(shown.substring(0, Math.min(shown.length(), TEXT_MAX)));
+        return Channel.encode(shown.substring(0, Math.min(shown.length(), lengthMax)));
     }
 
     static boolean isOwn(StackTraceElement frame) {

@@ -13,30 +13,38 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** See {@link Property#exactlyOnce}. A paused member need not have delivered everything yet, but then it is no evidence. */
+/**
+ * See {@link Property#exactlyOnce}. A member that is paused or has crashed need not have delivered everything, and a restarted member may
+ * deliver its messages again. But then that member is no evidence.
+ */
 final class ExactlyOnce implements Condition {
 
     private record Objection(Address node, Address witness, String text) {}
 
-    /** A member that has started and never crashed. */
+    /** A member that has started. */
     private static final class Member {
-        final Map<String, Evidence> delivered = new HashMap<>();
+        final Map<String, Evidence> deliveredSinceStart = new HashMap<>();
         final Set<String> missing = new LinkedHashSet<>();
         Optional<String> repetition = Optional.empty();
+        boolean hasDeliveredAgain;
+
+        boolean isComplete() {
+            return missing.isEmpty() && !hasDeliveredAgain;
+        }
     }
 
-    private final Set<Address> notStarted;
+    private final ImmutableSet<Address> nodes;
     private final Set<Address> up = new HashSet<>();
     private final Set<Address> paused = new HashSet<>();
+    private final Set<Address> haveCrashed = new HashSet<>();
     private final Map<Evidence.Party, Member> members = new LinkedHashMap<>();
     private final Map<String, Evidence> first = new LinkedHashMap<>();
-    private final Set<Evidence.Party> haveDelivered = new HashSet<>();
-    private final boolean hasSeveralMembers;
 
-    ExactlyOnce(ImmutableSet<Address> members) {
-        this.notStarted = new HashSet<>(members);
-        this.hasSeveralMembers = members.size() > 1;
+    ExactlyOnce(ImmutableSet<Address> nodes) {
+        this.nodes = nodes;
     }
 
     @Override
@@ -44,14 +52,14 @@ final class ExactlyOnce implements Condition {
         Address node = event.node();
         switch (event.kind()) {
             case START -> {
-                if (notStarted.remove(node)) {
-                    up.add(node);
+                if (nodes.contains(node) && up.add(node) && !haveCrashed.contains(node)) {
                     join(new Evidence.Party(node, ""));
                 }
             }
             case CRASH -> {
                 up.remove(node);
-                members.keySet().removeIf(process -> process.node().equals(node));
+                haveCrashed.add(node);
+                membersOn(node::equals).forEach(member -> member.deliveredSinceStart.clear());
             }
             case PAUSE -> paused.add(node);
             case RESUME -> paused.remove(node);
@@ -64,13 +72,18 @@ final class ExactlyOnce implements Condition {
         }
     }
 
+    private Stream<Member> membersOn(Predicate<Address> isSelected) {
+        return members.entrySet().stream()
+                .filter(each -> isSelected.test(each.getKey().node()))
+                .map(Map.Entry::getValue);
+    }
+
     private void join(Evidence.Party process) {
         members.computeIfAbsent(process, any -> new Member()).missing.addAll(first.keySet());
     }
 
     /** Threads are known from their first delivery on, and take the place of their node. */
     private void onDelivery(Evidence now, String message) {
-        haveDelivered.add(now.process());
         if (up.contains(now.node()) && !members.containsKey(now.process())) {
             members.remove(new Evidence.Party(now.node(), ""));
             join(now.process());
@@ -80,8 +93,8 @@ final class ExactlyOnce implements Condition {
         }
         Member member = members.get(now.process());
         if (member != null) {
-            member.missing.remove(message);
-            Evidence earlier = member.delivered.putIfAbsent(message, now);
+            member.hasDeliveredAgain |= !member.missing.remove(message);
+            Evidence earlier = member.deliveredSinceStart.putIfAbsent(message, now);
             if (earlier != null && member.repetition.isEmpty()) {
                 member.repetition = Optional.of(earlier + " and again " + now.action());
             }
@@ -94,7 +107,7 @@ final class ExactlyOnce implements Condition {
             Member member = entry.getValue();
             if (member.repetition.isPresent()) {
                 return Optional.of(new Objection(node, node, member.repetition.get()));
-            } else if (!member.missing.isEmpty() && !paused.contains(node)) {
+            } else if (!member.missing.isEmpty() && !paused.contains(node) && !haveCrashed.contains(node)) {
                 Evidence other = Objects.requireNonNull(
                         first.get(member.missing.iterator().next()));
                 return Optional.of(new Objection(node, other.node(), other + ", but " + entry.getKey() + " did not"));
@@ -118,18 +131,15 @@ final class ExactlyOnce implements Condition {
         return Optional.of(new Judged(hasEvidence() ? first.size() : 0, "message"));
     }
 
-    /** One member of several shows nothing, unless it can be compared with a member that delivered before its crash. */
+    /** One member of several shows nothing. */
     private boolean hasEvidence() {
-        long complete = complete();
-        return complete > 1
-                || (complete == 1 && members.size() == 1 && (!hasSeveralMembers || haveDelivered.size() > 1));
+        boolean isAlone = nodes.size() == 1 && members.size() == 1;
+        return (isAlone || complete() > 1) && membersOn(up::contains).anyMatch(Member::isComplete);
     }
 
-    /** The number of members that have delivered every message. */
+    /** The number of members that have delivered every message exactly once. */
     private long complete() {
-        return members.values().stream()
-                .filter(member -> member.missing.isEmpty())
-                .count();
+        return members.values().stream().filter(Member::isComplete).count();
     }
 
     @Override
@@ -140,11 +150,19 @@ final class ExactlyOnce implements Condition {
     }
 
     private String deliveries() {
-        String noun = members.size() > up.size() ? "thread" : "node";
-        long behind = members.size() - complete();
-        return Numbers.counted(complete(), noun) + " stayed up and delivered "
+        String noun = members.keySet().stream().allMatch(each -> each.thread().isEmpty()) ? "node" : "thread";
+        long excused = membersOn(haveCrashed::contains)
+                .filter(member -> !member.isComplete())
+                .count();
+        long behind = members.size() - complete() - excused;
+        boolean haveStayedUp = membersOn(haveCrashed::contains).noneMatch(Member::isComplete);
+        return Numbers.counted(complete(), noun) + (haveStayedUp ? " stayed up and" : "") + " delivered "
                 + Numbers.counted(first.size(), "message") + " once"
-                + (behind == 0 ? "" : ", and " + Numbers.counted(behind, "paused " + noun) + " did not");
+                + (behind == 0 ? "" : ", and " + Numbers.counted(behind, "paused " + noun) + " did not")
+                + (excused == 0
+                        ? ""
+                        : "; " + Numbers.counted(excused, noun)
+                                + " missed or repeated messages after a crash, which is not judged");
     }
 
     @Override

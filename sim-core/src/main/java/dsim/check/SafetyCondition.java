@@ -39,6 +39,11 @@ abstract class SafetyCondition implements Condition {
         hasCompared = true;
     }
 
+    /** Whether the events so far are enough for a pass. */
+    boolean isConclusive() {
+        return hasCompared;
+    }
+
     final void count() {
         seen++;
     }
@@ -67,14 +72,14 @@ abstract class SafetyCondition implements Condition {
 
     @Override
     public final Optional<Judged> judged() {
-        return Optional.of(new Judged(hasCompared ? seen : 0, noun));
+        return Optional.of(new Judged(isConclusive() ? seen : 0, noun));
     }
 
     @Override
     public final String explanation() {
         return contradiction.orElseGet(() -> seen == 0
                 ? "no " + noun + " was seen"
-                : Numbers.counted(seen, noun) + (hasCompared ? " without a conflict" : ", but " + lack()));
+                : Numbers.counted(seen, noun) + (isConclusive() ? " without a conflict" : ", but " + lack()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * See {@link Property#sameOrder}. Two sequences agree as long as each message that they come to share follows, in both, the one
@@ -13,33 +14,49 @@ import java.util.Objects;
  */
 final class SameOrder extends SafetyCondition {
 
+    /** The first, second or later delivery of a message. */
+    private record Message(String text, int repetition) {}
+
     private record Delivery(int position, Evidence evidence) {}
 
-    /** The first deliveries of one incarnation of a process, and the latest message that it shares with each other sequence. */
+    /** The deliveries of one incarnation of a process, and the latest message that it shares with each other sequence. */
     private static final class Sequence {
-        final Map<String, Delivery> deliveries = new HashMap<>();
-        final Map<Integer, String> latestShared = new HashMap<>();
+        final Map<Message, Delivery> deliveries = new HashMap<>();
+        final Map<String, Integer> counts = new HashMap<>();
+        final Map<Integer, Message> latestShared = new HashMap<>();
         final int number;
 
         Sequence(int number) {
             this.number = number;
         }
 
-        Delivery of(String message) {
+        Delivery of(Message message) {
             return Objects.requireNonNull(deliveries.get(message));
         }
     }
 
     private final Map<Evidence.Party, Sequence> current = new HashMap<>();
-    private final Map<String, List<Sequence>> byMessage = new HashMap<>();
+    private final Map<Message, List<Sequence>> byMessage = new HashMap<>();
     private int sequences;
 
+    /**
+     * The same comparison, but including repeated deliveries; empty if this object is that comparison. A conflict there is no failure, because
+     * a repetition may be a harmless copy. But it may also be another message with the same text, so the check cannot pass.
+     */
+    private final Optional<SameOrder> withRepetitions;
+
     SameOrder() {
+        this(Optional.of(new SameOrder(Optional.empty())));
+    }
+
+    private SameOrder(Optional<SameOrder> withRepetitions) {
         super("delivered message");
+        this.withRepetitions = withRepetitions;
     }
 
     @Override
     void onChange(TraceEvent event) {
+        withRepetitions.ifPresent(all -> all.onChange(event));
         if (event.kind() == TraceEvent.Kind.START) {
             current.keySet().removeIf(process -> process.node().equals(event.node()));
         }
@@ -47,20 +64,23 @@ final class SameOrder extends SafetyCondition {
 
     @Override
     void judge(Evidence now) {
+        withRepetitions.ifPresent(all -> all.judge(now));
         if (now.event() instanceof Property.Delivered delivered) {
             count();
             Sequence own = current.computeIfAbsent(now.process(), any -> new Sequence(sequences++));
-            Delivery delivery = new Delivery(own.deliveries.size(), now);
-            if (own.deliveries.putIfAbsent(delivered.message(), delivery) == null) {
-                List<Sequence> others = byMessage.computeIfAbsent(delivered.message(), any -> new ArrayList<>());
-                others.forEach(other -> compare(own, other, delivered.message()));
-                others.add(own);
+            Message message = new Message(delivered.message(), own.counts.merge(delivered.message(), 1, Integer::sum));
+            if (message.repetition > 1 && withRepetitions.isPresent()) {
+                return;
             }
+            own.deliveries.put(message, new Delivery(own.deliveries.size(), now));
+            List<Sequence> others = byMessage.computeIfAbsent(message, any -> new ArrayList<>());
+            others.forEach(other -> compare(own, other, message));
+            others.add(own);
         }
     }
 
-    private void compare(Sequence own, Sequence other, String message) {
-        String before = own.latestShared.put(other.number, message);
+    private void compare(Sequence own, Sequence other, Message message) {
+        Message before = own.latestShared.put(other.number, message);
         other.latestShared.put(own.number, message);
         Evidence mine = own.of(message).evidence;
         Evidence theirs = other.of(message).evidence;
@@ -77,13 +97,26 @@ final class SameOrder extends SafetyCondition {
         }
     }
 
+    private boolean doRepetitionsDiffer() {
+        return holds() && withRepetitions.filter(all -> !all.holds()).isPresent();
+    }
+
+    @Override
+    boolean isConclusive() {
+        return super.isConclusive() && !doRepetitionsDiffer();
+    }
+
     @Override
     String lack() {
-        return "no two nodes delivered the same two messages";
+        return doRepetitionsDiffer()
+                ? "some were delivered twice, and the repetitions came in different orders"
+                : "no two nodes delivered the same two messages";
     }
 
     @Override
     public String advice() {
-        return "Send at least two messages to two nodes, and make sure that both report their deliveries";
+        return doRepetitionsDiffer()
+                ? "Give each message its own value, and report only its first delivery"
+                : "Send at least two messages to two nodes, and make sure that both report their deliveries";
     }
 }

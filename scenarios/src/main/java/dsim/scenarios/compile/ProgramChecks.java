@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.check.Trigger;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -95,7 +96,7 @@ final class ProgramChecks {
         Prints.Who who = isForbidden ? Prints.Who.NONE : isOfEach ? Prints.Who.EACH : Prints.Who.ANY;
         return Optional.of(new Check<>(
                 ProgramAlgorithm.ALGORITHM,
-                new Prints(pattern, who, nodes, values.get(TIMES).orElse(1)).definition()));
+                new Prints(pattern, who, nodes, values.get(TIMES).orElse(1), Trigger.CALM).definition()));
     }
 
     private static Optional<Check<?>> checker(Values values, Tree.Mapping mapping, Scope scope) {
@@ -123,6 +124,15 @@ final class ProgramChecks {
                 .locate(ScenarioTree.beside(path, "."))
                 .map(folder -> new Check<>(
                         ProgramAlgorithm.ALGORITHM, new Checker<ProgramSettings>(folder, file, texts).definition()));
+    }
+
+    /** Returns a check that counts only the lines after an event; empty if the check is not about lines. */
+    static Optional<Check<?>> since(Trigger event, Check<?> check) {
+        Object condition = check.definition().condition();
+        return condition instanceof Prints prints
+                ? Optional.of(new Check<>(
+                        ProgramAlgorithm.ALGORITHM, prints.since(event).definition()))
+                : Optional.empty();
     }
 
     /** The expectations of a scenario with these groups. */

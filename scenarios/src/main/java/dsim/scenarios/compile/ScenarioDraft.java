@@ -123,6 +123,11 @@ public final class ScenarioDraft {
     private static Tree whenCalm(Tree expectation) {
         if (expectation instanceof Tree.Mapping mapping
                 && mapping.value("eventually").isPresent()) {
+            String after = mapping.text("after").orElse("start");
+            boolean isOfLines = mapping.value("eventually").get() instanceof Tree.Mapping;
+            if (isOfLines && !after.equals("calm")) {
+                mapping.put("since", mapping.place(), value(after));
+            }
             mapping.put("after", mapping.place(), value("calm"));
         }
         return expectation;

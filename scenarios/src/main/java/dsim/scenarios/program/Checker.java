@@ -23,7 +23,7 @@ import java.util.function.BiFunction;
  * @param cells texts that the scenario gives it
  */
 public record Checker<C>(String folder, String file, ImmutableMap<String, String> cells)
-        implements BiFunction<Deployment<C>, SharedAggregates, Condition> {
+        implements BiFunction<Deployment<C>, SharedAggregates, Condition>, Gap.Reader {
 
     public static final String DOC = "the function check(run) of a Python file returns";
 
@@ -79,6 +79,11 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
                 ? last.check().definition().condition()
                 : "";
         return condition instanceof Checker<?> checker ? Optional.of(checker) : Optional.empty();
+    }
+
+    @Override
+    public boolean dependsOn(Gap gap) {
+        return gap.kind() == Gap.Kind.CUT_LINE;
     }
 
     @Override

@@ -7,8 +7,9 @@ import dsim.actor.ByteString;
  *
  * @param content the text of a program's message; for an actor's message, the actor's description of it
  * @param data its bytes; of an actor's message, only checkers get them
+ * @param isCut whether the end of the content is missing
  */
-public record Message(String sender, String receiver, String type, String content, ByteString data) {
+public record Message(String sender, String receiver, String type, String content, ByteString data, boolean isCut) {
 
     @Override
     public String toString() {

@@ -42,6 +42,7 @@ public interface Programs extends AutoCloseable {
     record Findings(
             ImmutableList<String> warnings,
             ImmutableList<String> idleRules,
+            ImmutableList<Gap> gaps,
             Optional<String> lockWaits,
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,

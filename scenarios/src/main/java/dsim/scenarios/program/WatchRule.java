@@ -217,6 +217,16 @@ public record WatchRule(
         });
     }
 
+    /** Whether this rule might read something else if the content of a message had not been cut. */
+    public boolean needsRestOf(Message message) {
+        String text = message.content();
+        return message.isCut()
+                && pattern.matchesWord(message.type())
+                && content.filter(sought ->
+                                !sought.isIn(text) || (sought.groups() > 0 && text.endsWith(sought.group(text, 0))))
+                        .isPresent();
+    }
+
     private ImmutableMap<Key, String> filled(
             Pattern reference, Function<Template, String> expand, UnaryOperator<String> value) {
         return ImmutableMap.copyOf(Maps.transformValues(

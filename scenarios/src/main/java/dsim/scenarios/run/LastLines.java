@@ -25,7 +25,7 @@ final class LastLines implements TraceSink {
     public void on(TraceEvent event) {
         if (event.subject() instanceof ProgramObservation.Printed printed
                 && !printed.line().isBlank()) {
-            lines.put(event.node(), printed.line());
+            lines.put(event.node(), printed.shown());
         }
     }
 

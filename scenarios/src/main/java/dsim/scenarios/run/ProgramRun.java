@@ -19,8 +19,8 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.ProgramObservation;
-import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.StepListener;
@@ -109,7 +109,8 @@ final class ProgramRun implements TraceSink {
     }
 
     private RunResult completed(RunResult result, Programs.Findings findings) {
-        ImmutableList<Verdict> verdicts = ImmutableList.copyOf(checked(result));
+        GapsInEvidence gaps = new GapsInEvidence(findings.gaps());
+        ImmutableList<Verdict> verdicts = ImmutableList.copyOf(checked(result, gaps));
         boolean hasIdleRule = !findings.edition().has(Behaviour.OPTIONAL_RULES)
                 && findings.counts().containsKey(Programs.UNMATCHED_RULES);
         Status outcome = Claim.outcome(verdicts, hasIdleRule || result.outcome() == Status.VACUOUS);
@@ -150,6 +151,7 @@ final class ProgramRun implements TraceSink {
             sections.add(line, Answer.of().showing(line));
         }
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
+        warnings.addAll(gaps.warnings(result.scenario().claims(), verdicts));
         traffic.warning(result.scenario()).ifPresent(warnings::add);
         Warnings.untested(verdicts).stream()
                 .filter(warning -> !result.warnings().contains(warning))
@@ -171,7 +173,7 @@ final class ProgramRun implements TraceSink {
     }
 
     /** The verdicts of the run, including the checkers' verdicts. These judge only a run that has reached its end. */
-    private List<Verdict> checked(RunResult result) {
+    private List<Verdict> checked(RunResult result, GapsInEvidence gaps) {
         ImmutableList<ExpectationSpec> claims = result.scenario().claims();
         List<Verdict> verdicts = new ArrayList<>(result.verdicts());
         boolean isAborted = verdicts.size() > claims.size();
@@ -183,12 +185,15 @@ final class ProgramRun implements TraceSink {
                 String name = verdicts.get(i).name();
                 Checker.Result said = call(checker.get(), result);
                 verdicts.set(i, verdict(name, said, result));
+                Optional<String> lack = activity == 0
+                        ? Optional.of("the run has no line or message")
+                        : gaps.affecting(claims.get(i), true).map(Gap::toString);
                 for (Duty duty : said.duties()) {
-                    boolean isIdle = activity == 0 && duty.status() == Status.PASS;
-                    duties.add((isIdle ? duty.judged(Status.VACUOUS, "the run has no line or message") : duty)
-                            .in(i, checker.get()));
+                    boolean isOpen = lack.isPresent() && duty.status() == Status.PASS;
+                    duties.add((isOpen ? duty.judged(Status.VACUOUS, lack.get()) : duty).in(i, checker.get()));
                 }
             }
+            verdicts.set(i, gaps.qualified(claims.get(i), verdicts.get(i)));
         }
         return verdicts;
     }

@@ -25,18 +25,21 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
                 .toList();
     }
 
-    /** A restarted node may use an id again, so the next event with that id need not be an end. */
+    /** A restarted node may use an id again, and a failed operation may still get an answer. */
     private static QuotedOperation at(int index, List<TraceEvent> history, long untilNanos) {
         TraceEvent begin = history.get(index);
         long id = ((Operation) begin.subject()).id();
-        return new QuotedOperation(
-                begin,
-                history.subList(index + 1, history.size()).stream()
-                        .filter(event -> event.node().equals(begin.node()) && ((Operation) event.subject()).id() == id)
-                        .findFirst()
-                        .filter(event -> event.timeNanos() <= untilNanos)
-                        .filter(event -> event.subject() instanceof Operation.Done
-                                || event.subject() instanceof Operation.Failed));
+        Optional<TraceEvent> end = Optional.empty();
+        for (TraceEvent event : history.subList(index + 1, history.size())) {
+            Operation operation = (Operation) event.subject();
+            if (event.node().equals(begin.node()) && operation.id() == id && event.timeNanos() <= untilNanos) {
+                if (!(operation instanceof Operation.Failed)) {
+                    return new QuotedOperation(begin, operation instanceof Operation.Done ? Optional.of(event) : end);
+                }
+                end = Optional.of(event);
+            }
+        }
+        return new QuotedOperation(begin, end);
     }
 
     String node() {

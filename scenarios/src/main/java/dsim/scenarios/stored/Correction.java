@@ -53,7 +53,12 @@ public record Correction(String owner, Revision revision) {
             new Revision(
                     9,
                     "a check passes exactly if it could have failed, and a planned fault may be idle beside random ones",
-                    ImmutableSet.of(Results.CHECKS)));
+                    ImmutableSet.of(Results.CHECKS)),
+            new Revision(
+                    10,
+                    "checks use evidence that they used to drop, and more histories are decided",
+                    ImmutableSet.of(
+                            "linearizable", "exactly-once", "same-order", "same-state", "agreement", "unique")));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

@@ -95,6 +95,12 @@ class LabsIT {
                 "    print(f\"exchange {source} for {amount:.4f} {target}\")",
                 "print(f'{cycle} pays {amount - 100:.2f}%' if cycle else 'nothing')");
         handIn("backwards", "1 0 0 0 1 1 open", "cycle[::-1]", "cycle");
+        handIn(
+                "both",
+                "1 3 2 1 1 1 open",
+                "        for source, target in zip(cycle, cycle[1:]):",
+                "        for source, target in [*zip(cycle, cycle[1:]), *zip(cycle[::-1], cycle[-2::-1])]:\n"
+                        + "            amount = 100.0 if source == cycle[0] else amount");
         handIn("dollar", "1 3 2 0 1 1 1", "in zip(cycle, cycle[1:])", "in zip(cycle, cycle[1:] * ('USD' in cycle))");
         handIn("late", "1 3 2 1 0 1 1", "stamp >= quotes[market][0]", "True");
         handIn("expired", "1 3 2 1 1 0 1", "MAX_AGE = 1.5", "MAX_AGE = 60");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each property of programs passes a correct program, and does not pass a program that is wrong in the simplest way. */
+/** The properties of programs need evidence. {@code VerdictTableIT} tries each of them with right and wrong programs. */
 class ProgramSabotageIT {
 
     @TempDir
@@ -45,40 +45,12 @@ class ProgramSabotageIT {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        decide: $1             | always: agreement             | say(1)         | say(n)
-        deliver: $1            | always: same-order            | say(0); say(1) | say(n % 2); say(1 - n % 2)
-        deliver: $1            | finally: exactly-once         | say(1)         | say(1); say(1)
-        deliver: $1            | finally: exactly-once         | say(1)         | say(n)
-        leader: $1             | finally: leader-agreed        | say(3)         | say(n)
-        leader: $1             | always: at-most-one-leader    | say(3)         | say(n)
-        leader: self, term: $1 | always: one-leader-per-term   | say(n)         | say(1)
-        state: $1              | finally: same-state           | say(1)         | say(n)
-        unique: $1             | always: unique                | say(n)         | say(1)
-        show: $1               | finally: {prints: is 3}       | say(n)         | say(1)
-        show: $1               | always: {never-prints: is 3}  | say(1)         | say(n)
-        """)
-    void tellsRightFromWrong(String rule, String check, String right, String wrong) throws IOException {
-        assertEquals("pass", verdict(right, rule, check, ""));
-        assertEquals("fail", verdict(wrong, rule, check, ""));
-    }
-
-    @ParameterizedTest
     @CsvSource({"nap(0.5), pass", "nap(1.5), fail", "sum(range(9999)), vacuous"})
     void needsACriticalSectionThatTakesTime(String section, String expected) throws IOException {
         String rules = "acquire: lock}, {line: out, release: lock";
 
         assertEquals(
                 expected, verdict("say('in'); " + section + "; print('out')", rules, "always: mutual-exclusion", ""));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"n, pass", "1, fail"})
-    void findsAStaleRead(String read, String expected) throws IOException {
-        String rules = "end: $1}, {line: 'put (.)', begin: put, value: $1}, {line: get, begin: get";
-        String program = "print('put', n); say('ok'); print('get'); say(" + read + ")";
-
-        assertEquals(expected, verdict(program, rules, "linearizable: register", ""));
     }
 
     @ParameterizedTest

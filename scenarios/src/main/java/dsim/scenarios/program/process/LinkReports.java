@@ -106,6 +106,17 @@ final class LinkReports {
                 + ": " + Ascii.truncate(firstIgnored.computeIfAbsent(key, any -> value), QUOTED, "...") + "'";
     }
 
+    /** Whether a value is just the name or the identity of a node. */
+    boolean isNameOrIdentity(Host host, String value) {
+        return host.isNode(value) || nodesByIdentity.containsKey(Identities.normalized(value));
+    }
+
+    /** The node whose address or port a value is. */
+    static Optional<String> byAddress(Host host, String value) {
+        List<String> words = NeighbourList.words(value);
+        return words.isEmpty() ? Optional.empty() : byAddress(host, words);
+    }
+
     private Optional<String> find(ProgramNode reporter, Host host, String value) {
         List<String> words = NeighbourList.words(value);
         String word = words.size() == 1 ? words.get(0) : value;

@@ -15,7 +15,7 @@ import java.util.Optional;
 /** The connection to the process of one node: lines of words. See {@code channel.py}. */
 public final class NodeConnection implements AutoCloseable {
 
-    private static final int LINE_BYTES_MAX = 4 << 20;
+    private static final int LINE_BYTES_MAX = 9 << 20;
 
     /**
      * After this many requests, the time limit of a step starts again. A process with an empty cache makes one for each class that

@@ -80,7 +80,12 @@ final class Payloads {
 
     /** The content of a message as a text; empty if it is binary. */
     static Optional<String> textOf(byte[] bytes) {
-        String raw = raw(bytes);
+        return textOf(bytes, EXAMINED);
+    }
+
+    /** The text in the first bytes of a message; empty if the message is binary. */
+    static Optional<String> textOf(byte[] bytes, int examined) {
+        String raw = new String(bytes, 0, Math.min(bytes.length, examined), StandardCharsets.ISO_8859_1);
         return text(raw)
                 .or(() -> pickleIn(raw).map(Payloads::pickled))
                 .or(() -> text(LENGTH.matcher(raw).replaceFirst("")));
@@ -131,8 +136,9 @@ final class Payloads {
 
     private static String pickled(String pickle) {
         try {
-            return PythonText.repr(
-                    PickleReader.read(PickleLimits.ofBytes(EXAMINED), pickle.getBytes(StandardCharsets.ISO_8859_1)));
+            return PythonText.repr(PickleReader.read(
+                    PickleLimits.ofBytes(Math.max(EXAMINED, pickle.length())),
+                    pickle.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (MalformedMessageException e) {
             return texts(pickle);
         }

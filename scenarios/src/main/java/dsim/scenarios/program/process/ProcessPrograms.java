@@ -116,12 +116,11 @@ public final class ProcessPrograms implements Programs {
                 .map(node -> node.config().edition())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        int unmatched = edition.has(Behaviour.OPTIONAL_RULES)
-                ? run.idleRules().indispensable()
-                : idle.size();
+        int unmatched = edition.has(Behaviour.OPTIONAL_RULES) ? run.idleRules().indispensable() : idle.size();
         return new Findings(
                 warnings.build(),
                 idle,
+                edition.has(Behaviour.GAPS_IN_EVIDENCE) ? run.gaps().all() : ImmutableList.of(),
                 run.lockWaits(),
                 ImmutableMap.copyOf(Maps.filterValues(
                         ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, unmatched), each -> each > 0)),

@@ -1,16 +1,16 @@
 package dsim.scenarios.program.process;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Observation;
-import dsim.check.Property;
 import dsim.document.Numbers;
+import dsim.node.Behaviour;
+import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.Template;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.watch.Watch;
 import dsim.sim.socket.Machine;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -19,6 +19,10 @@ final class ProgramOutput {
 
     private static final int LINES_MAX = 200_000;
     private static final int CHARACTERS_MAX = 20_000_000;
+
+    /** {@link #CHARACTERS_MAX} counts only what reports show of each line. This limit also counts the rest. */
+    private static final int ALL_CHARACTERS_MAX = 200_000_000;
+
     private static final int QUOTED = 100;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
 
@@ -26,25 +30,31 @@ final class ProgramOutput {
     private final ProgramNode node;
     private final Machine machine;
     private final Watch watch;
-    private final Set<String> deliveries = new HashSet<>();
+
     private int lines;
     private int characters;
+    private int allCharacters;
     private String lastLine = "";
 
     ProgramOutput(RunState run, ProgramNode node, Machine machine, Function<Template, String> expand) {
         this.run = run;
         this.node = node;
         this.machine = machine;
-        this.watch = new Watch(node.group(), node.config(), expand, run.idleRules(), this::onFact);
+        this.watch =
+                new Watch(node.name(), node.group(), node.config(), expand, run.idleRules(), run.gaps(), this::onFact);
     }
 
     private void onFact(Observation fact) {
+        if (fact instanceof ProgramObservation.KnowsLeader knows
+                && node.config().edition().has(Behaviour.LEADERS_BY_ADDRESS)) {
+            run.leaderAddresses().onNamed(node, machine, knows.leader());
+        }
         if (fact instanceof ProgramObservation.Linked link) {
             run.links().link(node, machine, link.node());
         } else if (fact instanceof ProgramObservation.Unlinked link) {
             for (String neighbour : run.links().neighbours(node, machine.host(), link.node())) {
                 if (!run.links().unlink(node, machine, neighbour)) {
-                    run.warn(node, run.links().warning(WatchRule.Key.UNLINK, neighbour));
+                    onUnknownNeighbour(WatchRule.Key.UNLINK, neighbour);
                 }
             }
         } else {
@@ -53,12 +63,17 @@ final class ProgramOutput {
         if (fact instanceof ProgramObservation.HasId has) {
             run.links().onIdentity(node, has.id());
         }
-        if ((fact instanceof Property.Delivered || fact instanceof Property.DeliveredBy)
-                && !deliveries.add(fact.toString())) {
-            run.warn(
-                    node,
-                    "delivered a message twice, and 'same-order' compares only the first time. If these were two messages, let 'deliver' tell them apart");
-        }
+    }
+
+    private void onUnknownNeighbour(WatchRule.Key key, String value) {
+        run.warn(node, run.links().warning(key, value));
+        run.gaps()
+                .add(new Gap(
+                        node.name(),
+                        Gap.Kind.MISSING,
+                        ImmutableSet.of(key),
+                        "named the neighbour '" + Ascii.truncate(value, QUOTED, "...") + "', which is no node",
+                        "Let '" + key + "' give the name, id, address or port of a node"));
     }
 
     void onStart() {
@@ -67,9 +82,7 @@ final class ProgramOutput {
     }
 
     void onEndOfRun() {
-        run.links()
-                .onEndOfRun(node, machine)
-                .ifPresent(value -> run.warn(node, run.links().warning(WatchRule.Key.LINK, value)));
+        run.links().onEndOfRun(node, machine).ifPresent(value -> onUnknownNeighbour(WatchRule.Key.LINK, value));
     }
 
     /**
@@ -80,22 +93,30 @@ final class ProgramOutput {
     void onLine(String file, String text) {
         String line = COLOUR.matcher(text).replaceAll("").stripTrailing();
         lastLine = line;
-        characters += text.length();
-        if (++lines > LINES_MAX || characters > CHARACTERS_MAX) {
-            throw machine.limitReached(node.name() + " has endless output: more than "
-                    + (lines > LINES_MAX
-                            ? Numbers.grouped(LINES_MAX) + " lines"
-                            : Numbers.grouped(CHARACTERS_MAX) + " characters")
-                    + quotation());
+        characters += Math.min(text.length(), ProgramObservation.Output.SHOWN_MAX);
+        allCharacters += text.length();
+        limit(++lines, LINES_MAX, "line");
+        limit(characters, CHARACTERS_MAX, "character");
+        limit(allCharacters, ALL_CHARACTERS_MAX, "character");
+        if (text.length() > Gap.TEXT_MAX) {
+            watch.onCutLine();
         }
         readMessages();
         machine.emit(file.isEmpty() ? new ProgramObservation.Printed(line) : new ProgramObservation.Logged(file, line));
         watch.onLine(file, line);
     }
 
+    private void limit(int count, int most, String noun) {
+        if (count > most) {
+            throw machine.limitReached(
+                    node.name() + " has endless output: more than " + Numbers.counted(most, noun) + quotation());
+        }
+    }
+
     /** Applies the rules to the messages since the last call. */
     void readMessages() {
         run.traffic().take(node.name(), watch::onMessage);
+        run.leaderAddresses().resolve(machine);
     }
 
     void onExit(int status) {

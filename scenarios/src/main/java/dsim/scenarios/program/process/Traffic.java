@@ -7,7 +7,9 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MapMaker;
 import com.google.common.collect.Sets;
 import dsim.actor.ByteString;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.WatchRule;
 import dsim.sim.socket.PacketSink;
@@ -19,7 +21,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -34,10 +35,16 @@ final class Traffic implements PacketSink {
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
             Sets.immutableEnumSet(TraceEvent.Kind.SEND, TraceEvent.Kind.DELIVER);
 
+    /** The runtimes cut the description of an object after so many characters. */
+    private static final int DESCRIPTION_MAX = 2000;
+
+    private record Content(String text, boolean isCut) {}
+
     private record Unread(WatchRule.Source source, Message message) {}
 
     private final Map<String, Deque<Unread>> unread = new HashMap<>();
     private final boolean keepsAll;
+    private final boolean readsWholeTexts;
     private final ListMultimap<Long, Checker.Sent> all = LinkedListMultimap.create();
 
     /** The writes that end in a payload which was split or merged. Payloads are compared by identity. */
@@ -49,8 +56,11 @@ final class Traffic implements PacketSink {
 
     Traffic(List<ProgramNode> nodes, boolean keepsAll) {
         this.keepsAll = keepsAll;
+        this.readsWholeTexts =
+                nodes.stream().allMatch(node -> node.config().edition().has(Behaviour.WHOLE_LINES));
         for (ProgramNode node : nodes) {
-            if (node.config().watch().stream().anyMatch(rule -> rule.source() != WatchRule.Source.LINE)) {
+            if (node.config().has(WatchRule.Key.FAIL)
+                    || node.config().watch().stream().anyMatch(rule -> rule.source() != WatchRule.Source.LINE)) {
                 unread.put(node.name(), new ArrayDeque<>());
             }
         }
@@ -99,19 +109,27 @@ final class Traffic implements PacketSink {
     }
 
     private Message message(TraceEvent event, boolean isSent, Object subject) {
+        Content content =
+                subject instanceof Payload payload ? contentOf(payload) : new Content(subject.toString(), false);
         return new Message(
                 (isSent ? event.node() : event.peer()).host(),
                 (isSent ? event.peer() : event.node()).host(),
                 MessageTypes.nameOf(subject),
-                subject instanceof Payload payload ? contentOf(payload) : subject.toString(),
-                subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast.get() : ByteString.empty());
+                content.text,
+                subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast.get() : ByteString.empty(),
+                readsWholeTexts && content.isCut);
     }
 
     /** The text of a message, which its payload has only in a short form. */
-    private String contentOf(Payload payload) {
-        return Optional.ofNullable(descriptions.get(payload))
-                .or(() -> Payloads.textOf(payload.bytes().toByteArray()))
-                .orElse(payload.text());
+    private Content contentOf(Payload payload) {
+        String description = descriptions.get(payload);
+        if (description != null) {
+            return new Content(description, description.length() >= DESCRIPTION_MAX);
+        }
+        byte[] bytes = payload.bytes().toByteArray();
+        return (readsWholeTexts ? Payloads.textOf(bytes, Gap.TEXT_MAX) : Payloads.textOf(bytes))
+                .map(text -> new Content(text, bytes.length > Gap.TEXT_MAX))
+                .orElse(new Content(payload.text(), false));
     }
 
     @Override

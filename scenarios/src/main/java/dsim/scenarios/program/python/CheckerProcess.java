@@ -96,6 +96,7 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                 message.receiver(),
                 message.type(),
                 message.content(),
+                message.isCut(),
                 message.data().size());
     }
 

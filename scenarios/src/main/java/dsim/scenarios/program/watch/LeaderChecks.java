@@ -50,7 +50,7 @@ final class LeaderChecks {
         return Condition.reading(
                         state,
                         leaders -> !leaders.holders().isEmpty(),
-                        Leaders::description,
+                        leaders -> Leaders.description(leaders.holders()),
                         leaders -> leaders.holders().stream().findFirst())
                 .judging("node", state::voters);
     }
@@ -73,7 +73,7 @@ final class LeaderChecks {
     }
 
     private static Optional<Address> second(Leaders leaders) {
-        return leaders.holders().stream().skip(1).findFirst();
+        return leaders.claimants().stream().skip(1).findFirst();
     }
 
     private static String seconds(long nanos) {

@@ -3,11 +3,17 @@ package dsim.scenarios.program.watch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
+import dsim.algorithm.Deployment;
 import dsim.algorithms.election.ElectionObservation;
+import dsim.check.Property;
 import dsim.check.RoleTracker;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
@@ -50,6 +56,24 @@ final class Leaders implements RoleTracker {
     /** Whether no live node led when a node last went down or was paused. */
     private boolean wasLeftWithoutLeader;
 
+    /** The names of the nodes that addresses and ports stand for. */
+    private final SetMultimap<String, String> nodesByAddress = LinkedHashMultimap.create();
+
+    private final Terms terms = new Terms();
+    private final boolean followsTerms;
+
+    /** Whether any rule can tell that a node has stopped leading. */
+    private final boolean seesResignations;
+
+    Leaders(List<Deployment.NodeGroup<ProgramSettings>> groups) {
+        followsTerms =
+                groups.stream().allMatch(group -> group.config().edition().has(Behaviour.LEADER_OF_HIGHEST_TERM));
+        seesResignations = groups.stream()
+                .flatMap(group -> group.config().watch().stream())
+                .map(rule -> rule.values().get(WatchRule.Key.LEADER))
+                .anyMatch(leader -> leader != null && !leader.text().equals(WatchRule.SELF));
+    }
+
     @Override
     public void on(TraceEvent event) {
         Address node = event.node();
@@ -59,20 +83,32 @@ final class Leaders implements RoleTracker {
             case CRASH -> {
                 onDown(node);
                 accepted.remove(node);
+                terms.onDown(node);
             }
             case PAUSE -> paused.add(node);
             case START, RESUME -> paused.remove(node);
             default -> {}
         }
-        String leader = accepted.get(node);
-        if (leader != null && !paused.contains(node) && isSelf(leader, node)) {
-            leadingSinceNanos.putIfAbsent(node, event.timeNanos());
-            haveLed.add(node);
+        if (event.subject() instanceof ProgramObservation.Resolved || event.subject() instanceof Property.Elected) {
+            accepted.keySet().forEach(each -> update(each, event.timeNanos()));
         } else {
-            leadingSinceNanos.remove(node);
+            update(node, event.timeNanos());
         }
         if (wasLive && !isLive(node)) {
             wasLeftWithoutLeader = leadingSinceNanos.isEmpty();
+        }
+    }
+
+    private void update(Address node, long nowNanos) {
+        String leader = accepted.get(node);
+        if (leader != null
+                && !paused.contains(node)
+                && isSelf(leader, node)
+                && (seesResignations || !terms.isSuperseded(node))) {
+            leadingSinceNanos.putIfAbsent(node, nowNanos);
+            haveLed.add(node);
+        } else {
+            leadingSinceNanos.remove(node);
         }
     }
 
@@ -87,7 +123,7 @@ final class Leaders implements RoleTracker {
 
     /** Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. */
     private void onDown(Address node) {
-        if (!holders().equals(ImmutableList.of(node))) {
+        if (!claimants().equals(ImmutableList.of(node))) {
             return;
         }
         Set<String> names = new HashSet<>();
@@ -108,6 +144,10 @@ final class Leaders implements RoleTracker {
             ids.put(node, Identities.normalized(has.id()));
         } else if (observation instanceof ProgramObservation.KnowsLeader knows) {
             accept(node, Identities.normalized(knows.leader()));
+        } else if (observation instanceof ProgramObservation.Resolved resolved) {
+            nodesByAddress.put(Identities.normalized(resolved.address()), resolved.node());
+        } else if (observation instanceof Property.Elected elected && followsTerms) {
+            terms.onClaim(node, elected.term());
         } else if (observation instanceof ProgramObservation.Exited exit) {
             if (exit.status() != 0) {
                 onDown(node);
@@ -144,7 +184,9 @@ final class Leaders implements RoleTracker {
     }
 
     private boolean names(String id, Address node) {
-        return id.equals(ids.get(node)) || id.equals(Identities.normalized(node.host()));
+        return id.equals(ids.get(node))
+                || id.equals(Identities.normalized(node.host()))
+                || (nodesByAddress.containsEntry(id, node.host()) && !ids.containsValue(id));
     }
 
     @Override
@@ -154,6 +196,13 @@ final class Leaders implements RoleTracker {
 
     @Override
     public ImmutableList<Address> holders() {
+        return leadingSinceNanos.keySet().stream()
+                .filter(node -> !terms.isSuperseded(node))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The nodes that regard themselves as the leader. A former leader is among them until it says otherwise, if it can say so. */
+    ImmutableList<Address> claimants() {
         return ImmutableList.copyOf(leadingSinceNanos.keySet());
     }
 
@@ -177,10 +226,10 @@ final class Leaders implements RoleTracker {
 
     /** A clause that names the leaders. */
     String description() {
-        return description(holders());
+        return description(claimants());
     }
 
-    private static String description(List<Address> leaders) {
+    static String description(List<Address> leaders) {
         return switch (leaders.size()) {
             case 0 -> "no node leads";
             case 1 -> leaders.get(0).host() + " leads";
@@ -190,12 +239,12 @@ final class Leaders implements RoleTracker {
 
     /** Why the nodes do not agree on a leader; empty if one node leads and all live nodes know it. */
     Optional<Objection> objection() {
-        return objection(holders(), accepted);
+        return objection(claimants(), accepted);
     }
 
     /** A follower that still has a leader which went down, while another node leads. */
     Optional<Objection> outdatedFollower() {
-        Optional<Address> leader = holders().stream().findFirst();
+        Optional<Address> leader = claimants().stream().findFirst();
         for (Map.Entry<Address, String> follower : accepted.entrySet()) {
             Address node = follower.getKey();
             String id = follower.getValue();
@@ -266,9 +315,11 @@ final class Leaders implements RoleTracker {
             if (node.equals(leader) || paused.contains(node) || id.equals(WatchRule.OTHER) || names(id, leader)) {
                 continue;
             }
-            if (id.equals(WatchRule.NONE)) {
+            if (id.equals(WatchRule.SELF)) {
+                return Optional.of(new Objection(node, node.host() + " has named no leader since its own term"));
+            } else if (id.equals(WatchRule.NONE)) {
                 return Optional.of(new Objection(node, node.host() + " knows no leader"));
-            } else if (leaderId == null && !ids.containsValue(id)) {
+            } else if (leaderId == null && !ids.containsValue(id) && !nodesByAddress.containsKey(id)) {
                 leaderId = id; // the leader has not printed its identity: all followers must name the same one
                 expected = node.host() + " follows " + id;
             } else if (!id.equals(leaderId)) {

@@ -11,6 +11,8 @@ import dsim.check.Judged;
 import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.node.Behaviour;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
@@ -27,9 +29,10 @@ import java.util.stream.Stream;
  *
  * @param nodes whose lines count; empty: any node
  * @param times how many lines have to match at least
+ * @param since in an {@code eventually}, a line has to be newer than this event, even if random faults move the deadline
  */
-public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes, int times)
-        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> {
+public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes, int times, Trigger since)
+        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, Gap.Reader {
 
     public static final String DOC =
             "a program has printed a matching line; 'each' demands it of a whole group, 'times' "
@@ -59,9 +62,24 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                 this);
     }
 
+    /** This check for the lines after an event. */
+    public Prints since(Trigger event) {
+        return new Prints(pattern, who, nodes, times, event);
+    }
+
+    @Override
+    public boolean dependsOn(Gap gap) {
+        return gap.kind() == Gap.Kind.CUT_LINE && (nodes.isEmpty() || nodes.contains(Group.address(gap.node())));
+    }
+
+    @Override
+    public boolean needsEverything() {
+        return who == Who.NONE;
+    }
+
     @Override
     public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
-        return new Matches(run.config().edition(), Optional.empty());
+        return new Matches(run.config().edition(), Trigger.START_OF_RUN);
     }
 
     private final class Matches implements Condition {
@@ -70,7 +88,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         private final LinePattern sought;
 
         /** A line counts only if it is printed after the latest trigger. */
-        private final Optional<Trigger> since;
+        private final Trigger newerThan;
 
         private final Map<Address, Integer> counts = new HashMap<>();
         private final Map<Address, NearestLines> nearest = new HashMap<>();
@@ -78,16 +96,20 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         private Optional<Address> printer = Optional.empty();
         private String line = "";
         private long lines;
+        private boolean hasOlderLine;
 
-        Matches(ProgramSettings.Edition edition, Optional<Trigger> since) {
+        Matches(ProgramSettings.Edition edition, Trigger newerThan) {
             this.edition = edition;
             this.sought = pattern.in(edition);
-            this.since = since;
+            this.newerThan = newerThan;
         }
 
         @Override
         public Condition after(Trigger trigger) {
-            return trigger.equals(Trigger.CALM) ? this : new Matches(edition, Optional.of(trigger));
+            if (!edition.has(Behaviour.FRESH_LINES_WHEN_CALM)) {
+                return trigger.equals(Trigger.CALM) ? this : new Matches(edition, trigger);
+            }
+            return new Matches(edition, trigger.equals(Trigger.CALM) ? since : trigger);
         }
 
         @Override
@@ -99,15 +121,18 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                                         && edition.has(Behaviour.COPIED_LINES_COUNT_ONCE)
                                 ? logged.file()
                                 : "",
-                        output.line());
-            } else if (since.isPresent() && since.get().isAt(event)) {
+                        output);
+            } else if (newerThan.isAt(event)
+                    || (newerThan.equals(Trigger.CALM) && event.kind() == TraceEvent.Kind.FAULT_END)) {
+                hasOlderLine |= !counts.isEmpty() && edition.has(Behaviour.FRESH_LINES_WHEN_CALM);
                 counts.clear();
                 copies = new Copies<>();
                 printer = Optional.empty();
             }
         }
 
-        private void onLine(Address by, String file, String text) {
+        private void onLine(Address by, String file, ProgramObservation.Output output) {
+            String text = output.line();
             Address counted = who == Who.EACH ? by : TraceEvent.noNode();
             if (count(counted) >= times || !(nodes.isEmpty() || nodes.contains(by))) {
                 return;
@@ -116,7 +141,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             if (sought.isIn(text)) {
                 counts.merge(counted, copies.isNew(file, by) ? 1 : 0, Integer::sum);
                 printer = Optional.of(by);
-                line = text;
+                line = output.shown();
             } else if (who != Who.NONE) {
                 nearest(counted).offer(text);
             }
@@ -169,6 +194,9 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             return (who == Who.EACH
                             ? counted.host() + " printed " + found
                             : found + (count(counted) > 1 ? " were" : " was") + " printed")
+                    + (hasOlderLine
+                            ? " after the last " + (newerThan.equals(Trigger.CALM) ? "fault" : newerThan.word())
+                            : "")
                     + (who == Who.NONE || count(counted) > 0
                             ? ""
                             : nearest(counted).clause("line"));

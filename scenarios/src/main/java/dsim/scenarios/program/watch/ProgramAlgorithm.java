@@ -48,7 +48,8 @@ public final class ProgramAlgorithm {
             "no thread of a program ends with an exception. The check is never vacuous",
             (run, shared) -> noException(run));
 
-    private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
+    private static final Aggregate<Leaders> LEADERS =
+            new Aggregate<>(shared -> new Leaders(shared.groups(ProgramSettings.class)));
 
     public static final Algorithm<ProgramSettings, Payload, Void> ALGORITHM =
             Algorithm.<ProgramSettings, Payload, Void>named(
@@ -65,71 +66,85 @@ public final class ProgramAlgorithm {
                             Typed.class,
                             typed -> new Payload("Input", typed.line(), ByteString.empty(), false))
                     .check(NO_EXCEPTION.name(), NO_EXCEPTION.doc(), NO_EXCEPTION.condition())
-                    .role("leader", "a live node whose last matching line says that it leads", LEADERS)
+                    .role(
+                            "leader",
+                            "a live node whose last matching line says that it leads, unless a higher term has begun",
+                            LEADERS)
                     .check(
                             "leader-agreed",
                             "one node leads and all live nodes know it."
                                     + " The check is vacuous if only one node runs and it did not have to take over."
                                     + " It covers the nodes with a rule for 'leader'",
-                            (run, shared) -> LeaderChecks.agreed(
-                                    shared.of(LEADERS), run.config().edition()))
+                            new FactCheck(
+                                    WatchRule.Key.LEADER,
+                                    (run, shared) -> LeaderChecks.agreed(
+                                            shared.of(LEADERS), run.config().edition())))
                     .check(
                             "at-most-one-leader",
                             "two live nodes never lead together for longer than 'handover'."
                                     + " The check is vacuous if no node has led",
-                            (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run),
+                            new FactCheck(
+                                    WatchRule.Key.LEADER,
+                                    (run, shared) -> LeaderChecks.atMostOne(shared.of(LEADERS), run)),
                             Trait.INVARIANT)
                     .check(
                             "has-leader",
                             "a live node leads, whether or not the others know it. The check is never vacuous",
-                            (run, shared) -> LeaderChecks.atLeastOne(shared.of(LEADERS)),
+                            new FactCheck(
+                                    WatchRule.Key.LEADER, (run, shared) -> LeaderChecks.atLeastOne(shared.of(LEADERS))),
                             Trait.GIVES_WAY)
                     .check(
                             "two-leaders",
                             "two live nodes lead at once. The check is never vacuous",
-                            (run, shared) -> LeaderChecks.two(shared.of(LEADERS)))
+                            new FactCheck(WatchRule.Key.LEADER, (run, shared) -> LeaderChecks.two(shared.of(LEADERS))))
                     .check(
                             "agreement",
                             "no two decisions for a key differ, even across a restart."
                                     + " The check is vacuous unless two nodes decide for the same key",
-                            run -> Property.agreement(),
+                            new FactCheck(WatchRule.Key.DECIDE, (run, shared) -> Property.agreement()),
                             Trait.INVARIANT,
                             Trait.TRUE_AT_FIRST)
                     .check(
                             "same-order",
                             "no two nodes deliver two messages in different orders."
                                     + " The check is vacuous unless two nodes deliver the same two messages",
-                            run -> Property.sameOrder(),
+                            new FactCheck(WatchRule.Key.DELIVER, (run, shared) -> Property.sameOrder()),
                             Trait.INVARIANT,
                             Trait.TRUE_AT_FIRST)
                     .check(
                             "exactly-once",
                             "every node that stayed up has delivered, once, what any node has delivered."
-                                    + " The check is vacuous if nothing was delivered, or if only one of several nodes delivered",
-                            run -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run)),
+                                    + " The check is vacuous if nothing was delivered, or if only one of several nodes could be judged",
+                            new FactCheck(
+                                    WatchRule.Key.DELIVER,
+                                    (run, shared) -> Property.exactlyOnce(reporting(WatchRule.Key.DELIVER, run))),
                             Trait.TRUE_AT_FIRST,
                             Trait.FALSE_DURING_UPDATES)
                     .check(
                             "mutual-exclusion",
                             "no lock ever has two holders. A crash releases the lock."
                                     + " The check is vacuous unless a lock changes its holder and is held for some time",
-                            run -> run.config().edition().has(Behaviour.LATE_RELEASES)
-                                    ? new LateReleases()
-                                    : Property.mutualExclusion(),
+                            new FactCheck(
+                                    WatchRule.Key.ACQUIRE,
+                                    (run, shared) -> run.config().edition().has(Behaviour.LATE_RELEASES)
+                                            ? new LateReleases()
+                                            : Property.mutualExclusion()),
                             Trait.INVARIANT,
                             Trait.TRUE_AT_FIRST)
                     .check(
                             "same-state",
                             "the last states of all running nodes are equal."
                                     + " The check is vacuous unless all nodes with a rule for 'state', and at least two, report a state",
-                            run -> new ProgramStates(reporting(WatchRule.Key.STATE, run)),
+                            new FactCheck(
+                                    WatchRule.Key.STATE,
+                                    (run, shared) -> new ProgramStates(reporting(WatchRule.Key.STATE, run))),
                             Trait.FALSE_DURING_UPDATES,
                             Trait.GIVES_WAY)
                     .check(
                             "unique",
                             "no value is reported twice, even across a restart."
                                     + " The check is vacuous with fewer than two values",
-                            run -> Property.unique(),
+                            new FactCheck(WatchRule.Key.UNIQUE, (run, shared) -> Property.unique()),
                             Trait.INVARIANT,
                             Trait.TRUE_AT_FIRST,
                             Trait.GIVES_WAY)
@@ -137,7 +152,9 @@ public final class ProgramAlgorithm {
                             "one-leader-per-term",
                             "no two nodes lead in the same term."
                                     + " The check is vacuous if no term had a leader, or if there is only one node",
-                            run -> Property.oneLeaderPerTerm(reporting(WatchRule.Key.TERM, run)),
+                            new FactCheck(
+                                    WatchRule.Key.TERM,
+                                    (run, shared) -> Property.oneLeaderPerTerm(reporting(WatchRule.Key.TERM, run))),
                             Trait.INVARIANT,
                             Trait.TRUE_AT_FIRST,
                             Trait.GIVES_WAY)
@@ -183,7 +200,7 @@ public final class ProgramAlgorithm {
 
     /** Stack traces of Java are indented by tabs, which a report would escape. */
     private static String shown(ProgramObservation.Output output) {
-        return output.line().replace("\t", "    ");
+        return output.shown().replace("\t", "    ");
     }
 
     private static String raised(String node, ProgramObservation.Raised raised) {

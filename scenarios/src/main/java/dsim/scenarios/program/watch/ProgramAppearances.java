@@ -32,9 +32,10 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
     }
 
     private final Map<Address, Facts> programs = new LinkedHashMap<>();
-    private final Leaders leaders = new Leaders();
+    private final Leaders leaders;
 
     ProgramAppearances(Deployment<ProgramSettings> run) {
+        leaders = new Leaders(run.groups());
         run.nodes().forEach(node -> programs.put(node, new Facts()));
     }
 

@@ -4,20 +4,23 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import dsim.actor.Observation;
-import dsim.check.Operation;
 import dsim.check.Property;
+import dsim.document.Numbers;
 import dsim.node.Behaviour;
+import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Template;
 import dsim.scenarios.program.WatchRule;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,13 +32,21 @@ public final class Watch {
 
     private static final int QUOTED = 120;
 
-    /** How programs print that a key has no value. */
-    private static final ImmutableSet<String> NO_VALUE = ImmutableSet.of("", "none", "None", "null");
+    private static final ImmutableSet<WatchRule.Key> BY_KEY =
+            ImmutableSet.of(WatchRule.Key.STATE, WatchRule.Key.DECIDE);
+    private static final ImmutableSet<WatchRule.Key> COUNTED =
+            ImmutableSet.of(WatchRule.Key.DELIVER, WatchRule.Key.UNIQUE);
 
     private record Hold(String lock, String holder) {}
 
-    private record Statement(WatchRule.Key fact, ImmutableMap<WatchRule.Key, String> values) {}
+    /** A fact as a line states it. It keeps only a hash of the values, which may be long. */
+    private record Statement(WatchRule.Key fact, HashCode values) {
+        Statement(WatchRule.Key fact, Map<WatchRule.Key, String> values) {
+            this(fact, Hashing.murmur3_128().hashUnencodedChars(values.toString()));
+        }
+    }
 
+    private final String node;
     private final String group;
     private final ProgramSettings config;
     private final Function<Template, String> expand;
@@ -44,10 +55,8 @@ public final class Watch {
     private final Set<Hold> holds = new LinkedHashSet<>();
     private final Copies<Statement> copies = new Copies<>();
 
-    /** The ids of the operations that have not ended, by their {@code op}. */
-    private final Map<String, Long> open = new HashMap<>();
-
-    private long operations;
+    private final Gaps gaps;
+    private final Operations operations;
 
     /**
      * Creates the watch of a process.
@@ -55,16 +64,21 @@ public final class Watch {
      * @param expand fills the placeholders for its node
      */
     public Watch(
+            String node,
             String group,
             ProgramSettings config,
             Function<Template, String> expand,
             IdleRules idle,
+            Gaps gaps,
             Consumer<Observation> facts) {
+        this.node = node;
         this.group = group;
         this.config = config;
         this.expand = expand;
         this.idle = idle;
         this.facts = facts;
+        this.gaps = gaps;
+        this.operations = new Operations(node, config.edition().has(Behaviour.RETRIED_OPERATIONS), facts, gaps);
     }
 
     /** A node with a rule for the leader takes part from its start. If no rule can tell that it leads, its number does. */
@@ -95,6 +109,23 @@ public final class Watch {
                 statement -> copies.isNew(output, statement));
     }
 
+    /** Notes that the end of a line is missing. Any rule for lines might have matched there. */
+    public void onCutLine() {
+        gaps.add(new Gap(
+                node,
+                Gap.Kind.CUT_LINE,
+                factsOf(rule -> rule.source() == WatchRule.Source.LINE),
+                "wrote a line of more than " + Numbers.grouped(Gap.TEXT_MAX) + " characters, whose end was not read",
+                "Split the line, or print a hash of the long value"));
+    }
+
+    private ImmutableSet<WatchRule.Key> factsOf(Predicate<WatchRule> rules) {
+        return config.watch().stream()
+                .filter(rules)
+                .flatMap(rule -> rule.values().keySet().stream())
+                .collect(ImmutableSet.toImmutableSet());
+    }
+
     /** Reads a message that the node has sent or received. */
     public void onMessage(WatchRule.Source source, Message message) {
         apply(
@@ -103,6 +134,18 @@ public final class Watch {
                 rule -> rule.read(message, expand),
                 rule -> rule.readOn(message, expand),
                 statement -> true);
+        if (source == WatchRule.Source.SENDS) {
+            operations.onSent(message.content());
+        }
+        ImmutableSet<WatchRule.Key> unread = factsOf(rule -> rule.source() == source && rule.needsRestOf(message));
+        if (!unread.isEmpty()) {
+            gaps.add(new Gap(
+                    node,
+                    Gap.Kind.MISSING,
+                    unread,
+                    "has a rule for the message '" + message + "', whose content was too long to be read to its end",
+                    "Let the program print the value, and use a rule with 'line'"));
+        }
     }
 
     /** For each kind of fact, the first rule that matches counts. */
@@ -112,7 +155,7 @@ public final class Watch {
             Function<WatchRule, ImmutableMap<WatchRule.Key, String>> read,
             Function<WatchRule, Stream<ImmutableMap<WatchRule.Key, String>>> readOn,
             Predicate<Statement> isNew) {
-        Set<WatchRule.Key> given = EnumSet.noneOf(WatchRule.Key.class);
+        SetMultimap<WatchRule.Key, String> given = LinkedHashMultimap.create();
         for (WatchRule rule : Iterables.filter(config.watch(), each -> each.source() == source)) {
             ImmutableMap<WatchRule.Key, String> values = read.apply(rule);
             if (values.isEmpty()) {
@@ -121,17 +164,16 @@ public final class Watch {
                 idle.onMatch(group, rule, config.edition());
             }
             for (WatchRule.Key key : values.keySet()) {
-                if (key.isFact() && given.add(key)) {
+                if (key.isFact() && isFirst(key, values, given)) {
+                    String quoted = Ascii.truncate(quotation, QUOTED, "...");
                     Stream<ImmutableMap<WatchRule.Key, String>> later =
                             usesEveryMatch(key) ? readOn.apply(rule) : Stream.empty();
                     Stream.concat(Stream.of(values), later)
                             .filter(match -> isNew.test(new Statement(key, match)))
-                            .forEachOrdered(match -> fact(
-                                            key,
-                                            match.getOrDefault(key, ""),
-                                            match,
-                                            Ascii.truncate(quotation, QUOTED, "..."))
-                                    .ifPresent(facts));
+                            .forEachOrdered(match -> report(key, match.getOrDefault(key, ""), match, quoted));
+                    if (BY_KEY.contains(key) || COUNTED.contains(key)) {
+                        noteLaterMatches(key, values, readOn.apply(rule), quoted);
+                    }
                 }
             }
         }
@@ -142,65 +184,73 @@ public final class Watch {
                 && config.edition().has(Behaviour.LISTS_OF_LINKS);
     }
 
-    private Optional<Observation> fact(
-            WatchRule.Key fact, String value, Map<WatchRule.Key, String> details, String line) {
+    /** Notes a fact of the present line, and returns whether no earlier rule has given it. Facts about different keys differ. */
+    private boolean isFirst(
+            WatchRule.Key fact, Map<WatchRule.Key, String> values, SetMultimap<WatchRule.Key, String> given) {
+        boolean isByKey = BY_KEY.contains(fact) && config.edition().has(Behaviour.SEVERAL_KEYS_IN_A_LINE);
+        String key = isByKey ? values.getOrDefault(WatchRule.Key.KEY, "") : "";
+        boolean isCovered = key.isEmpty() ? given.containsKey(fact) : given.containsEntry(fact, "");
+        return !isCovered && given.put(fact, key);
+    }
+
+    /** These rules read only their first match. Whether a second match is another fact, only the user knows. */
+    private void noteLaterMatches(
+            WatchRule.Key fact,
+            Map<WatchRule.Key, String> first,
+            Stream<ImmutableMap<WatchRule.Key, String>> later,
+            String quotation) {
+        if (later.filter(match -> !match.getOrDefault(fact, "").isEmpty())
+                .anyMatch(match -> COUNTED.contains(fact)
+                        || !Objects.equals(first.get(WatchRule.Key.KEY), match.get(WatchRule.Key.KEY)))) {
+            gaps.add(new Gap(
+                    node,
+                    Gap.Kind.MISSING,
+                    ImmutableSet.of(fact),
+                    "has a rule with '" + fact + "' that matches more than once in '" + quotation + "'",
+                    "Print one fact in each line, or write the pattern so that it matches only once"));
+        }
+    }
+
+    private void report(WatchRule.Key fact, String value, Map<WatchRule.Key, String> details, String line) {
         String key = details.getOrDefault(WatchRule.Key.KEY, "");
         String op = details.getOrDefault(WatchRule.Key.OP, "");
-        return switch (fact) {
-            case ID -> Optional.of(new ProgramObservation.HasId(value));
-            case LINK -> Optional.of(new ProgramObservation.Linked(value));
-            case UNLINK -> Optional.of(new ProgramObservation.Unlinked(value));
-            case SHOW -> Optional.of(new ProgramObservation.Shows(value));
-            case LEADER -> Optional.of(new ProgramObservation.KnowsLeader(value));
-            case TERM -> Optional.of(new Property.Elected(value, line));
-            case STATE -> Optional.of(new Property.HasState(key, value, line));
-            case UNIQUE -> Optional.of(new Property.Issued(value, line));
+        switch (fact) {
+            case ID -> facts.accept(new ProgramObservation.HasId(value));
+            case LINK -> facts.accept(new ProgramObservation.Linked(value));
+            case UNLINK -> facts.accept(new ProgramObservation.Unlinked(value));
+            case SHOW -> facts.accept(new ProgramObservation.Shows(value));
+            case LEADER -> facts.accept(new ProgramObservation.KnowsLeader(value));
+            case TERM -> facts.accept(new Property.Elected(value, line));
+            case STATE -> facts.accept(new Property.HasState(key, value, line));
+            case UNIQUE -> facts.accept(new Property.Issued(value, line));
             case DECIDE -> {
                 Property.Decided decision = new Property.Decided(key, value, line);
-                yield Optional.of(isOfThread(op) ? new Property.DecidedBy(op, decision) : decision);
+                facts.accept(isOfThread(op) ? new Property.DecidedBy(op, decision) : decision);
             }
             case DELIVER -> {
                 Property.Delivered delivery = new Property.Delivered(value, line);
-                yield Optional.of(isOfThread(op) ? new Property.DeliveredBy(op, delivery) : delivery);
+                facts.accept(isOfThread(op) ? new Property.DeliveredBy(op, delivery) : delivery);
             }
             case ACQUIRE -> {
                 holds.add(new Hold(value, op));
-                yield Optional.of(new Property.Acquired(value, op, line));
+                gaps.onAcquire(node, value);
+                facts.accept(new Property.Acquired(value, op, line));
             }
             case RELEASE -> {
                 holds.remove(new Hold(value, op));
-                yield Optional.of(new Property.Released(value, op, line));
+                gaps.onRelease(node, value);
+                facts.accept(new Property.Released(value, op, line));
             }
-            case BEGIN -> {
-                open.put(op, ++operations);
-                yield Optional.of(begin(value, key, details));
-            }
-            case END -> Optional.ofNullable(open.remove(op)).map(id -> new Operation.Done(id, stored(value)));
-            case FAIL -> Optional.ofNullable(open.remove(op)).map(Operation.Failed::new);
+            case BEGIN -> operations.begin(op, details);
+            case END -> operations.end(op, value, line);
+            case FAIL -> operations.fail(op, line);
             case KEY, EXPECTED, VALUE, OP -> throw new AssertionError("no fact: " + fact);
-        };
+        }
     }
 
     /** In earlier editions, {@code op} belongs to other facts of its rule. */
     private boolean isOfThread(String op) {
         return !op.isEmpty() && config.edition().has(Behaviour.OPERATIONS_OF_THREADS);
-    }
-
-    private Operation begin(String kind, String key, Map<WatchRule.Key, String> details) {
-        String value = details.getOrDefault(WatchRule.Key.VALUE, "");
-        if (kind.equals(WatchRule.GET)) {
-            return new Operation.Read(operations, key);
-        } else if (kind.equals(WatchRule.CAS)) {
-            return new Operation.CompareAndSet(
-                    operations, key, stored(details.getOrDefault(WatchRule.Key.EXPECTED, "")), stored(value));
-        }
-        return stored(value).isPresent()
-                ? new Operation.Write(operations, key, value)
-                : new Operation.Remove(operations, key);
-    }
-
-    private static Optional<String> stored(String value) {
-        return NO_VALUE.contains(value) ? Optional.empty() : Optional.of(value);
     }
 
     /** The end of a process releases its locks, as a crash does. */

@@ -1,0 +1,24 @@
+package dsim.scenarios.program.watch;
+
+import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
+import dsim.check.Condition;
+import dsim.scenarios.program.Gap;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
+import java.util.function.BiFunction;
+
+/** A check of programs, with the kind of fact that it reads. */
+record FactCheck(WatchRule.Key fact, BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> condition)
+        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, Gap.Reader {
+
+    @Override
+    public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
+        return condition.apply(run, shared);
+    }
+
+    @Override
+    public boolean dependsOn(Gap gap) {
+        return gap.facts().contains(fact);
+    }
+}

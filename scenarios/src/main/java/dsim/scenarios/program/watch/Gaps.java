@@ -1,0 +1,50 @@
+package dsim.scenarios.program.watch;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dsim.scenarios.program.Gap;
+import dsim.scenarios.program.WatchRule;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the {@linkplain Gap gaps} of a run. For each node, it keeps only the first gap with the same advice. */
+public final class Gaps {
+
+    private record Sort(String node, Gap.Kind kind, Set<WatchRule.Key> facts, String advice) {}
+
+    private record Lock(String node, String name) {}
+
+    private final Map<Sort, Gap> gaps = new LinkedHashMap<>();
+    private final Set<Lock> acquired = new HashSet<>();
+    private final Set<Lock> released = new LinkedHashSet<>();
+
+    public void add(Gap gap) {
+        gaps.putIfAbsent(new Sort(gap.node(), gap.kind(), gap.facts(), gap.advice()), gap);
+    }
+
+    void onAcquire(String node, String lock) {
+        acquired.add(new Lock(node, lock));
+    }
+
+    /** Programs often release a lock twice, or when they start. That is only a gap if the node never reports that it holds the lock. */
+    void onRelease(String node, String lock) {
+        released.add(new Lock(node, lock));
+    }
+
+    /** The gaps of the finished run. */
+    public ImmutableList<Gap> all() {
+        for (Lock lock : Sets.difference(released, acquired)) {
+            add(new Gap(
+                    lock.node,
+                    Gap.Kind.MISSING,
+                    ImmutableSet.of(WatchRule.Key.ACQUIRE),
+                    "released " + lock.name + ", but never reported that it had acquired that lock",
+                    "Let the rules with 'acquire' and 'release' match the two ends of each critical section"));
+        }
+        return ImmutableList.copyOf(gaps.values());
+    }
+}

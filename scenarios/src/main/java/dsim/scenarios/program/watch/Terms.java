@@ -1,0 +1,46 @@
+package dsim.scenarios.program.watch;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Maps;
+import dsim.actor.Address;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The terms in which nodes claim to lead. A higher term ends the role of a former leader, even if that node prints nothing. */
+final class Terms {
+
+    private static final Splitter NUMBERS =
+            Splitter.on(CharMatcher.inRange('0', '9').negate()).omitEmptyStrings();
+
+    /** A term may consist of several numbers, like the ballot {@code (3, 1)} of Paxos. */
+    private static final Comparator<Iterable<BigInteger>> ORDER =
+            Comparators.lexicographical(Comparator.<BigInteger>naturalOrder());
+
+    private final Map<Address, List<BigInteger>> claims = new LinkedHashMap<>();
+    private final Map<Address, List<BigInteger>> superseded = new HashMap<>();
+
+    void onClaim(Address node, String term) {
+        List<BigInteger> numbers =
+                NUMBERS.splitToList(term).stream().map(BigInteger::new).toList();
+        claims.put(node, numbers);
+        List<BigInteger> highest = Collections.max(claims.values(), ORDER);
+        superseded.putAll(Maps.filterValues(claims, each -> ORDER.compare(each, highest) < 0));
+    }
+
+    void onDown(Address node) {
+        claims.remove(node);
+        superseded.remove(node);
+    }
+
+    /** Whether another node has claimed a higher term than the latest term of this node. */
+    boolean isSuperseded(Address node) {
+        return claims.containsKey(node) && claims.get(node).equals(superseded.get(node));
+    }
+}
