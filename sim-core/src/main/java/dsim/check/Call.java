@@ -50,6 +50,13 @@ final class Call {
         return copy;
     }
 
+    /** Returns a read, at the same time as this call, that has seen the value which this call writes. */
+    Call asRead() {
+        Call read = new Call(node, new Operation.Read(operation.id(), key()), begin, beginNanos);
+        read.end(end, endNanos, written());
+        return read;
+    }
+
     Call unfinished() {
         return new Call(node, operation, begin, beginNanos);
     }

@@ -31,6 +31,21 @@ final class ExactlyOnce implements Condition {
         Optional<String> repetition = Optional.empty();
         boolean hasDeliveredAgain;
 
+        /** The missing messages that first appeared when this member, since its last start, was already delivering others. */
+        final Set<String> skipped = new HashSet<>();
+
+        void expect(String message) {
+            missing.add(message);
+            if (!deliveredSinceStart.isEmpty()) {
+                skipped.add(message);
+            }
+        }
+
+        void onCrash() {
+            deliveredSinceStart.clear();
+            skipped.clear();
+        }
+
         boolean isComplete() {
             return missing.isEmpty() && !hasDeliveredAgain;
         }
@@ -59,7 +74,7 @@ final class ExactlyOnce implements Condition {
             case CRASH -> {
                 up.remove(node);
                 haveCrashed.add(node);
-                membersOn(node::equals).forEach(member -> member.deliveredSinceStart.clear());
+                membersOn(node::equals).forEach(Member::onCrash);
             }
             case PAUSE -> paused.add(node);
             case RESUME -> paused.remove(node);
@@ -89,10 +104,11 @@ final class ExactlyOnce implements Condition {
             join(now.process());
         }
         if (first.putIfAbsent(message, now) == null) {
-            members.values().forEach(each -> each.missing.add(message));
+            members.values().forEach(each -> each.expect(message));
         }
         Member member = members.get(now.process());
         if (member != null) {
+            member.skipped.remove(message);
             member.hasDeliveredAgain |= !member.missing.remove(message);
             Evidence earlier = member.deliveredSinceStart.putIfAbsent(message, now);
             if (earlier != null && member.repetition.isEmpty()) {
@@ -134,7 +150,18 @@ final class ExactlyOnce implements Condition {
     /** One member of several shows nothing. */
     private boolean hasEvidence() {
         boolean isAlone = nodes.size() == 1 && members.size() == 1;
-        return (isAlone || complete() > 1) && membersOn(up::contains).anyMatch(Member::isComplete);
+        return skipping().isEmpty()
+                && (isAlone || complete() > 1)
+                && membersOn(up::contains).anyMatch(Member::isComplete);
+    }
+
+    /** A restarted member that takes part again, but lacks a new message. Nothing shows whether that was sent while it was down. */
+    private Optional<Evidence.Party> skipping() {
+        return members.entrySet().stream()
+                .filter(each -> !each.getValue().skipped.isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(each -> haveCrashed.contains(each.node()) && !paused.contains(each.node()))
+                .findFirst();
     }
 
     /** The number of members that have delivered every message exactly once. */
@@ -146,6 +173,7 @@ final class ExactlyOnce implements Condition {
     public String explanation() {
         return objection()
                 .map(Objection::text)
+                .or(() -> skipping().map(each -> each + " lacks a message that others delivered after its restart"))
                 .orElseGet(() -> first.isEmpty() ? "no delivered message was seen" : deliveries());
     }
 
@@ -177,6 +205,9 @@ final class ExactlyOnce implements Condition {
 
     @Override
     public String advice() {
+        if (skipping().isPresent()) {
+            return "Let a restarted node catch up, or let crashed nodes stay down";
+        }
         return first.isEmpty()
                 ? "Send a message, and make sure that the nodes report its delivery"
                 : "Keep two nodes up, and end their pauses before the run ends";

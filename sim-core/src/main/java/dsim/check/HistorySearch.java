@@ -1,6 +1,10 @@
 package dsim.check;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides whether some order of the calls on one value explains all their results. The problem is NP-complete, so the cheap tests come
@@ -28,12 +32,28 @@ final class HistorySearch {
         Result result = decideByZones(calls);
         if (result != Result.UNDECIDED) {
             return result;
+        } else if (decideByZones(withoutRetries(calls)) == Result.EXPLAINED) {
+            return Result.EXPLAINED;
         }
         if (calls.stream().anyMatch(call -> call.mayWrite() && !call.isFinished())
                 && search(calls, OrderSearch.Unanswered.REPEATABLE) == Result.CONTRADICTORY) {
             return Result.CONTRADICTORY;
         }
         return search(calls, OrderSearch.Unanswered.AT_MOST_ONCE);
+    }
+
+    /**
+     * Guesses that each repeated write is a retry, which found its value already stored and so acts like a read. If an order explains the
+     * result, it also explains the original history.
+     */
+    private static List<Call> withoutRetries(List<Call> calls) {
+        Set<Optional<String>> written = new HashSet<>();
+        List<Call> guess = new ArrayList<>();
+        for (Call call : calls) {
+            boolean isRetry = call.mayWrite() && !call.dependsOnValue() && !written.add(call.written());
+            guess.add(isRetry ? call.asRead() : call);
+        }
+        return guess;
     }
 
     /** Applies only the test that needs no search. */

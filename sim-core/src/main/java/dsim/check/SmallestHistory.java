@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Reduces a history that is not linearizable to the few calls that contradict each other. */
@@ -108,17 +109,28 @@ final class SmallestHistory {
     private static ImmutableList<Call> prefix(ImmutableList<Call> history) {
         long[] ends = history.stream().mapToLong(Call::end).sorted().toArray();
         HistorySearch search = new HistorySearch();
-        int consistent = -1;
-        int contradictory = ends.length - 1;
-        while (contradictory - consistent > 1) {
-            int middle = (consistent + contradictory) >>> 1;
-            if (search.decide(until(history, ends[middle])) == HistorySearch.Result.CONTRADICTORY) {
-                contradictory = middle;
+        IntPredicate isPlainlyWrong = i -> Zones.of(until(history, ends[i])) == HistorySearch.Result.CONTRADICTORY;
+        IntPredicate isWrong = i -> search.decide(until(history, ends[i])) == HistorySearch.Result.CONTRADICTORY;
+        int first = firstOf(isPlainlyWrong, ends.length - 1);
+        if (first > 0 && isWrong.test(first - 1)) {
+            first = firstOf(isWrong, first - 1);
+        }
+        return until(history, ends[first]);
+    }
+
+    /** Bisects for the first index that passes a test, and returns {@code last} if no earlier index does. */
+    private static int firstOf(IntPredicate test, int last) {
+        int below = -1;
+        int first = last;
+        while (first - below > 1) {
+            int middle = (below + first) >>> 1;
+            if (test.test(middle)) {
+                first = middle;
             } else {
-                consistent = middle;
+                below = middle;
             }
         }
-        return until(history, ends[contradictory]);
+        return first;
     }
 
     private static ImmutableList<Call> until(ImmutableList<Call> history, long end) {

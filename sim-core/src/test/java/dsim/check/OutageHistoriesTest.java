@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,30 @@ class OutageHistoriesTest {
                 List.of(end + 1, end + 3, end + 5),
                 verdict(RandomHistory.withStaleRead(history)).quoted());
         assertTrue(verdict(history).holds());
+    }
+
+    @Test
+    void acceptsRetriesOfManyClients() {
+        List<Operation> history = new ArrayList<>();
+        for (Operation each : new RandomHistory(100, 0, 0.05, false).draw(5000, 1)) {
+            if (each instanceof Operation.Write write && write.id() % 20 == 1) {
+                history.add(new Operation.Write(-write.id(), "", write.value()));
+            }
+            history.add(each);
+        }
+
+        assertTrue(verdict(history).holds());
+    }
+
+    @Test
+    @Tag("proof")
+    void givesUpOnAHardHistoryButStillFindsAContradictionInAnotherKey() {
+        List<Operation> history = new RandomHistory(100, 0, 0.05, true).draw(10_000, 1);
+        assertEquals(0, verdict(history).evaluated());
+
+        history.add(new Operation.Read(-1, "y"));
+        history.add(new Operation.Done(-1, Optional.of("v1")));
+        assertEquals(List.of(history.size() - 1L), verdict(history).quoted());
     }
 
     @Test

@@ -74,7 +74,7 @@ record RandomHistory(int clients, int values, double timeouts, boolean hasCas) {
 
     /** The time of each event is its position, from 1. */
     static Verdict verdict(List<Operation> history) {
-        Linearizable check = new Linearizable("linearizable", Linearizable.Model.REGISTER);
+        Linearizable check = new Linearizable("linearizable", Linearizable.Model.MAP);
         TraceEvent event = new TraceEvent();
         for (int i = 0; i < history.size(); i++) {
             check.on(event.set(TraceEvent.Kind.OBSERVATION, i + 1, CLIENT, history.get(i)));
