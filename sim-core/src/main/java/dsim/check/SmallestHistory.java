@@ -56,7 +56,7 @@ final class SmallestHistory {
 
     /**
      * Removes a part, except the writes that a remaining call may have seen. If the rest is contradictory, so is the whole. A failed
-     * write of a value that was seen stays too, because it shows where the value came from. The call that was answered last always
+     * write stays if it is the only write of a value that was seen, because it shows where the value came from. The call that was answered last always
      * stays, because the history was linearizable until that answer.
      */
     private static ImmutableList<Call> without(ImmutableList<Call> calls, int from, int to) {
@@ -100,7 +100,8 @@ final class SmallestHistory {
         lastEnds.forEach((value, end) -> seenSince.merge(value, end, Math::min));
         return call -> {
             Long since = seenSince.get(call.written());
-            return (!call.isRead() && since != null && call.end() >= since)
+            boolean mayBeSource = call.mayWrite() || (!call.isRead() && !lastEnds.containsKey(call.written()));
+            return (mayBeSource && since != null && call.end() >= since)
                     || (call.mayWrite() && mismatches.stream().anyMatch(each -> each.test(call)));
         };
     }

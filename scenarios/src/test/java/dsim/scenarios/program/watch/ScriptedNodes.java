@@ -43,7 +43,7 @@ record ScriptedNodes(Path directory) {
         return ScenarioRun.of(read("{stop: {at: 30s}, nodes: {p: {python: 'p.py {n}', " + group + "}}, " + rest + "}"));
     }
 
-    private Scenario read(String yaml) throws IOException {
+    Scenario read(String yaml) throws IOException {
         Files.writeString(directory.resolve("s.yaml"), yaml);
         return new ScenarioReader(AlgorithmRegistry.ofClassPath())
                 .read("s.yaml", ResourceLoader.folder(directory), Overrides.none())

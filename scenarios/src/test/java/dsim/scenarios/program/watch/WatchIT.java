@@ -4,10 +4,13 @@ import static dsim.scenarios.program.watch.ScriptedNodes.assertOutcome;
 
 import dsim.document.Status;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +110,39 @@ class WatchIT {
                         3,
                         "{line: 'term (.+)', leader: self, term: $1}, {line: follower, leader: other}",
                         "faults: [{at: 5s, crash: leader}], expect: [{" + check + "}]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m.content, VACUOUS", "m.data, PASS"})
+    void doubtsACheckerOnlyIfItReadsACutContent(String read, Status expected) throws IOException {
+        Files.writeString(
+                directory.resolve("c.py"), "def check(run):\n    assert all(" + read + " for m in run.messages)\n");
+
+        assertOutcome(
+                expected,
+                runJava(
+                        "var out = new java.io.ByteArrayOutputStream(); new java.io.ObjectOutputStream(out).writeObject(text);"
+                                + "new java.net.DatagramSocket().send(new java.net.DatagramPacket(out.toByteArray(), out.size(), java.net.InetAddress.getByName(\"p1\"), 7001));",
+                        "{checker: c.py}"));
+    }
+
+    @Test
+    void readsALongLineOfJava() throws IOException {
+        assertOutcome(Status.FAIL, runJava("System.out.println(\"log \" + text);", "same-state"));
+    }
+
+    /** The variable {@code text} of the two nodes differs only in its last character. */
+    private RunResult runJava(String statements, String check) throws IOException {
+        Files.writeString(
+                directory.resolve("P.java"),
+                "class P { public static void main(String[] n) throws Exception {"
+                        + "String text = \"x\".repeat(30000) + n[0];"
+                        + "var udp = new java.net.DatagramSocket(7000 + Integer.parseInt(n[0])); Thread.sleep(1000);"
+                        + statements + "}}");
+        return ScenarioRun.of(new ScriptedNodes(directory)
+                .read(
+                        "{stop: {at: 5s}, nodes: {p: {java: 'P.java {n}', count: 2, watch: [{line: 'log (.+)', state: $1}]}},"
+                                + " expect: [{finally: " + check + "}]}"));
     }
 
     /** The node p2 is down from 5 s to 7 s, and is later paused at random. */
