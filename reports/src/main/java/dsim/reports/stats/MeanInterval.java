@@ -7,17 +7,17 @@ import java.util.Optional;
 /**
  * A mean with its 95 % interval, by a method that suits the values; or the reason why they give none.
  *
- * <p>Student's t fails where the mean depends on large values that a sample rarely contains. There, a bound is computed as if one
- * more run had the most extreme plausible value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke,
+ * <p>Student's t fails where the mean depends on large values that a sample rarely contains. For skewed values, it is widened
+ * to the bootstrap-t interval, or with many values to Willink's interval.
+ *
+ * <p>Shares, and times that a timeout can prolong, have a known extreme. Their bound is computed as if one
+ * more run had that extreme value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke,
  * and of Learned-Miller and Thomas), approximated by the beta distribution of equal mean and variance. For values of 0 and 1 that is
  * exactly the interval of Clopper and Pearson.
  */
 public record MeanInterval(double mean, Optional<Interval> interval, Method method) {
 
     private static final double LEVEL = 0.95;
-
-    /** From this skewness on, Student's t is too short on the side of the tail. */
-    private static final double SKEWED = 0.5;
 
     /** The values that must differ from the usual one to show how large such exceptions are. */
     private static final int EXCEPTIONS_MIN = 5;
@@ -39,11 +39,11 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
     public enum Method {
         STUDENT("Student's t"),
         BOUNDED("bounds of a share or a frequency (Clopper–Pearson, Gaffke)"),
-        SKEWED("widened for skewed or mostly equal values"),
+        SKEWED("Student's t, widened for skewed or mostly equal values (bootstrap-t; above 100 runs, Willink)"),
         TIMEOUT("widened for a run in which a lost message costs one more timeout"),
-        FEW_RUNS("no interval with fewer than " + StopRule.RUNS_MIN + " runs"),
+        FEW_RUNS("too few seeds for an interval, which needs at least " + StopRule.RUNS_MIN + " runs"),
         CONSTANT("no interval where all runs have the same value, since rare ones may differ"),
-        FEW_EXCEPTIONS("no interval where too few runs differ from the usual value");
+        FEW_EXCEPTIONS("too few seeds for an interval, since a few unusual runs decide the mean");
 
         private final String description;
 
@@ -58,6 +58,11 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
 
     /** The interval for the values of independent runs. */
     public static MeanInterval of(Summary runs, Kind kind) {
+        return of(runs, kind, 0);
+    }
+
+    /** The interval that the values alone suggest, however wide it is. */
+    private static MeanInterval ofValues(Summary runs, Kind kind) {
         double usual = runs.median();
         long exceptions = runs.values().filter(value -> value != usual).count();
         if (runs.n() < StopRule.RUNS_MIN) {
@@ -72,7 +77,7 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
             return none(runs, Method.FEW_EXCEPTIONS);
         }
         Interval student = runs.tInterval(LEVEL);
-        Interval interval = isFrequency ? within(runs, 0, 1) : withTail(runs, student);
+        Interval interval = isFrequency ? within(runs, 0, 1) : SkewedMean.interval(runs, LEVEL);
         if (exceptions < EXCEPTIONS_SURE && 2 * exceptions < runs.n()) {
             interval = interval.including(usual);
         }
@@ -87,14 +92,21 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
      * @param timeout by how much such a run may exceed all others; 0 if there is none
      */
     public static MeanInterval of(Summary runs, Kind kind, double timeout) {
-        MeanInterval seen = of(runs, kind);
-        if (timeout == 0 || seen.interval.isEmpty()) {
+        MeanInterval seen = ofValues(runs, kind);
+        if (seen.interval.isEmpty()) {
             return seen;
+        }
+        Interval ends = seen.interval.get();
+        Interval student = runs.tInterval(LEVEL);
+        // The bootstrap knows only the observed values. It leaves their range if many resamples miss a few outliers.
+        Interval supported = student.including(runs.min()).including(runs.max());
+        if (timeout == 0) {
+            boolean isBeyond = ends.low() < supported.low() || ends.high() > supported.high();
+            return seen.method == Method.SKEWED && isBeyond ? none(runs, Method.FEW_EXCEPTIONS) : seen;
         }
         double low = kind == Kind.DIFFERENCE
                 ? -upperBound(negated(runs), timeout - runs.min())
-                : seen.interval.get().low();
-        Interval student = runs.tInterval(LEVEL);
+                : StrictMath.max(ends.low(), supported.low());
         Interval bounded = new Interval(low, upperBound(runs, runs.max() + timeout)).including(student.high());
         return new MeanInterval(
                 seen.mean,
@@ -116,37 +128,6 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
 
     private static Interval within(Summary runs, double least, double most) {
         return new Interval(-upperBound(negated(runs), -least), upperBound(runs, most));
-    }
-
-    private static Interval withTail(Summary runs, Interval student) {
-        double skewness = runs.values()
-                        .map(value -> (value - runs.mean()) / runs.standardDeviation())
-                        .map(z -> z * z * z)
-                        .sum()
-                * runs.n()
-                / (runs.n() - 1)
-                / (runs.n() - 2);
-        if (skewness > SKEWED) {
-            return student.including(upperBound(runs, endOfTail(runs)));
-        } else if (skewness < -SKEWED) {
-            Summary mirrored = negated(runs);
-            return student.including(-upperBound(mirrored, endOfTail(mirrored)));
-        }
-        return student;
-    }
-
-    /**
-     * The largest plausible value. The heavier a tail, the further the mean lies above the median; and few runs show little
-     * of it. The constants are calibrated, not derived: with them, the laws of {@code MeanIntervalTest} reach the level.
-     */
-    private static double endOfTail(Summary runs) {
-        Summary excess = Summary.of(runs.values()
-                .map(value -> value - runs.min())
-                .filter(value -> value > 0)
-                .toArray());
-        double heaviness = StrictMath.max(1, excess.mean() / excess.median());
-        double ofFewRuns = StrictMath.min(1000, 25 * StrictMath.pow(heaviness, 3)) / excess.n();
-        return runs.min() + excess.max() * (StrictMath.min(5, heaviness) + ofFewRuns);
     }
 
     /** The upper bound of the mean of values that never exceed {@code most}. */

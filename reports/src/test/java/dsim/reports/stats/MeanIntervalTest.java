@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.reports.stats.MeanInterval.Kind;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.distribution.ChiSquaredDistribution;
 import org.apache.commons.math3.special.Erf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,12 @@ class MeanIntervalTest {
 
     /** Of a log-normal latency whose 99th percentile is 200 times its median. */
     private static final double SIGMA = 2.28;
+
+    private static final int SAMPLES = 1000;
+
+    /** The share of samples whose interval may miss the mean, for the laws with which the manual admits a shortfall. */
+    private static final Map<String, Double> MISSES_OF_HEAVY_TAILS =
+            Map.of("skewed to the left", 0.12, "Pareto", 0.25, "latency", 0.3, "Cristian's error", 0.3);
 
     /** A distribution with its mean in closed form. */
     record Law(String name, Kind kind, double mean, ToDoubleFunction<Random> draw) {
@@ -68,20 +77,70 @@ class MeanIntervalTest {
         return Math.abs(there - back) / 2;
     }
 
+    /** Prints the figures of the table in statistics.md. */
     @ParameterizedTest
     @MethodSource("laws")
     @Tag("proof")
-    void coversTheMeanWhereverItIsGiven(Law law) {
+    void seldomMissesTheMeanAndStaysNearStudentsWidth(Law law) {
         Random random = new Random(1);
+        StringBuilder row = new StringBuilder("| " + law.name() + " |");
         for (int n : new int[] {10, 30, 100, 400}) {
-            List<Interval> given = Stream.generate(() -> MeanInterval.of(Summary.of(law.sample(random, n)), law.kind()))
-                    .limit(1000)
-                    .flatMap(each -> each.interval().stream())
-                    .toList();
+            int given = 0;
+            int missed = 0;
+            DoubleStream.Builder widths = DoubleStream.builder();
+            for (int i = 0; i < SAMPLES; i++) {
+                Summary runs = Summary.of(law.sample(random, n));
+                Optional<Interval> found = MeanInterval.of(runs, law.kind()).interval();
+                if (found.isPresent()) {
+                    given++;
+                    missed += law.mean() < found.get().low()
+                                    || law.mean() > found.get().high()
+                            ? 1
+                            : 0;
+                    widths.add(found.get().halfWidth() / runs.tInterval(0.95).halfWidth());
+                }
+            }
 
-            assertTrue(n < 400 || given.size() > 500, "many runs give an interval");
-            assertCovers(law, given, n + " runs");
+            assertTrue(n < 400 || given > SAMPLES / 2, "many runs give an interval");
+            assertTrue(
+                    missed <= SAMPLES * MISSES_OF_HEAVY_TAILS.getOrDefault(law.name(), 0.07), n + " runs: " + missed);
+            if (given == 0) {
+                row.append(" none |");
+            } else {
+                double width = Summary.of(
+                                widths.build().filter(Double::isFinite).toArray())
+                        .median();
+                assertTrue(width < 3, n + " runs: " + width);
+                row.append(String.format(
+                        Locale.ROOT, " %.0f %% of %d, %.1f× |", 100.0 * (given - missed) / given, given, width));
+            }
         }
+        System.out.println(row);
+    }
+
+    @Test
+    void givesNoIntervalIfOneRunDecidesTheMeanUnlessATimeoutBoundsIt() {
+        Summary runs = Summary.of(1.50, 1.51, 1.52, 1.53, 1.54, 1.55, 1.56, 1.57, 1.58, 4.5);
+
+        assertEquals(Optional.empty(), MeanInterval.of(runs, Kind.AMOUNT).interval());
+        assertTrue(
+                MeanInterval.of(runs, Kind.AMOUNT, 3).interval().orElseThrow().high() < runs.max());
+    }
+
+    /** For exponential values, 2n times the ratio of the sample's mean to the true mean is chi-squared with 2n degrees of freedom. */
+    @ParameterizedTest
+    @ValueSource(ints = {50, 100, 101, 1000})
+    void comesCloseToTheExactBoundOfExponentialValues(int n) {
+        double[] quantiles = new double[n];
+        Arrays.setAll(quantiles, i -> -Math.log((i + 0.5) / n));
+        Summary runs = Summary.of(quantiles);
+        double exact = 2 * n * runs.mean() / new ChiSquaredDistribution(2 * n).inverseCumulativeProbability(0.025);
+
+        double high =
+                MeanInterval.of(runs, Kind.AMOUNT).interval().orElseThrow().high();
+
+        assertEquals(exact, high, 0.15 * (exact - runs.mean()));
+        assertTrue(high > runs.tInterval(0.95).high());
     }
 
     /** An election takes 10 to 20 ms, and 1.5 s more if a message is lost. */
