@@ -4,6 +4,7 @@ import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Numbers;
 import dsim.document.Series;
+import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.TailLaw;
@@ -136,6 +137,9 @@ public final class TailCharts {
             }
             chart.with(Series.line(names[i], x, y));
         }
+        study.bootstrap()
+                .ifPresent(test -> chart.caption("The fit gives α = " + exponent + " with " + test.pText()
+                        + ". A p-value below " + Numbers.exact(Bootstrap.REJECTED_BELOW) + " rejects the power law."));
         return chart.at(xMin, "x_min = " + Numbers.exact(xMin))
                 .describedAs("Observed values on logarithmic axes, with x^-α for α = " + exponent
                         + ", an exponential and a log-normal, all fitted from x_min = " + Numbers.exact(xMin) + " up. "

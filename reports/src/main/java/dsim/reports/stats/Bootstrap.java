@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.util.concurrent.Futures;
+import dsim.document.Numbers;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -32,6 +33,7 @@ import java.util.concurrent.Future;
  */
 public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
 
+    private static final String STREAM = "power-law-bootstrap";
     private static final double LEVEL = 0.95;
 
     /** The minimum number of samples for the percentiles of the 95 % interval. */
@@ -53,7 +55,7 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
      */
     static Bootstrap of(
             Tally tally, PowerLawFit fit, boolean fittedXMin, int samples, Seed seed, int threads, Runnable afterEach) {
-        StreamKey key = StreamKey.of(seed, "power-law-bootstrap");
+        StreamKey key = StreamKey.of(seed, STREAM);
         Source source = Source.of(tally, fit);
         List<Future<Optional<PowerLawFit>>> refits = new ArrayList<>();
         ExecutorService executor = Executors.newFixedThreadPool(threads);
@@ -69,16 +71,38 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
             ImmutableList<PowerLawFit> fits = refits.stream()
                     .flatMap(refit -> Objects.requireNonNull(Futures.getUnchecked(refit)).stream())
                     .collect(toImmutableList());
-            long asFar = fits.stream()
-                    .filter(refit -> refit.distance() >= fit.distance())
-                    .count();
-            return new Bootstrap(
-                    (double) asFar / samples,
-                    samples,
-                    interval(fits.stream().mapToDouble(PowerLawFit::alpha).toArray()));
+            return of(fit, samples, fits);
         } finally {
             executor.shutdownNow();
         }
+    }
+
+    /** Tests the result of {@link PowerLawFit#of} on the calling thread. The result is the same as in a {@link PowerLawStudy}. */
+    public static Bootstrap of(Tally tally, PowerLawFit fit, int samples, Seed seed) {
+        StreamKey key = StreamKey.of(seed, STREAM);
+        Source source = Source.of(tally, fit);
+        List<PowerLawFit> refits = new ArrayList<>();
+        for (int i = 0; i < samples; i++) {
+            refit(fit, true, source.sample(new Rng(key.with(i)))).ifPresent(refits::add);
+        }
+        return of(fit, samples, refits);
+    }
+
+    private static Bootstrap of(PowerLawFit fit, int samples, List<PowerLawFit> refits) {
+        long asFar = refits.stream()
+                .filter(refit -> refit.distance() >= fit.distance())
+                .count();
+        return new Bootstrap(
+                (double) asFar / samples,
+                samples,
+                interval(refits.stream().mapToDouble(PowerLawFit::alpha).toArray()));
+    }
+
+    /** The p-value as a report quotes it: {@code p = 0.42}, or {@code p < 0.001} if no sample fits as badly as the data. */
+    public String pText() {
+        return p == 0
+                ? "p < " + Numbers.significant(1.0 / samples, 1)
+                : "p = " + (p < 0.01 ? Numbers.significant(p, 1) : Numbers.fixed(p, 2));
     }
 
     private static Optional<Interval> interval(double[] exponents) {

@@ -241,11 +241,7 @@ public record PowerLawStudy(
     }
 
     private String tested() {
-        return bootstrap
-                .map(test -> test.p() == 0
-                        ? "p < " + Numbers.significant(1.0 / test.samples(), 1)
-                        : "p = " + Numbers.fixed(test.p(), 2))
-                .orElse("p not computed");
+        return bootstrap.map(Bootstrap::pText).orElse("p not computed");
     }
 
     private static String compared(LikelihoodRatio ratio) {

@@ -2,7 +2,14 @@ package dsim.algorithms.gossip.metrics;
 
 import dsim.check.Measurement;
 import dsim.document.Numbers;
+import dsim.random.Seed;
+import dsim.reports.stats.Bootstrap;
+import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Scale;
+import dsim.reports.stats.Tally;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
@@ -12,17 +19,29 @@ final class GossipAnswer {
     /** With fewer degrees, a fit is badly biased (Clauset, Shalizi and Newman 2009, section 3.2). */
     private static final int PEERS_FOR_ALPHA = 50;
 
+    /** The default of {@code measure powerlaw}, so that both give a user's overlay the same p-value. */
+static final int SAMPLES = 1000;
+
+/** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
+private static final int FEW_SAMPLES = 100;
+
+/** A limit for the time of the test, which grows with the samples and the square of the number of different degrees. */
+private static final int WORK_MAX = 2_000_000;
+
     private GossipAnswer() {}
 
     static String of(Function<String, Measurement> metric) {
         List<String> answer = new ArrayList<>();
         Measurement edges = metric.apply("overlay.edges");
+        Measurement degrees = metric.apply("overlay.degrees");
         if (edges.value().isPresent()) {
+            answer.add(gaps(degrees, metric.apply("overlay.components")));
             answer.add(size(edges));
         }
         Measurement fit = metric.apply("overlay.alpha");
         if (fit.samples() >= PEERS_FOR_ALPHA) {
             answer.add(exponent(fit));
+            answer.add(test(degrees, FEW_SAMPLES));
         }
         metric.apply("gossip.coverage")
                 .value()
@@ -40,6 +59,7 @@ final class GossipAnswer {
                 .value()
                 .ifPresent(seconds -> answer.add("The slowest detection of a crash by a neighbour takes "
                         + Numbers.fixed(seconds, 1) + "\u00a0s."));
+        answer.removeIf(String::isEmpty);
         return String.join(" ", answer);
     }
 
@@ -57,5 +77,47 @@ final class GossipAnswer {
                 + (fit.samples() < PEERS_FOR_ALPHA
                         ? ", which is unreliable with fewer than " + PEERS_FOR_ALPHA + " peers."
                         : ", which alone does not show that they follow a power law.");
+    }
+
+    /** Says that peers have no link, or that the linked peers are not all connected. Empty for a connected overlay. */
+    static String gaps(Measurement degrees, Measurement components) {
+        long parts = (long) components.value().orElse(0);
+        if (parts <= 1) {
+            return "";
+        }
+        long unlinked = degrees.parts().getOrDefault("0", 0.0).longValue();
+        String alone = Numbers.grouped(unlinked) + " of the " + Numbers.counted(degrees.samples(), "peer")
+                + (unlinked == 1 ? " has" : " have") + " no link";
+        String split = " into " + Numbers.grouped(parts - unlinked) + " separate parts, of which the largest has "
+                + Numbers.counted(
+                        components.parts().getOrDefault("largest", 0.0).longValue(), "peer");
+        return "The overlay is not connected: "
+                + (unlinked == 0
+                        ? "it falls" + split
+                        : alone + (parts - unlinked > 1 ? ", and the others fall" + split : ""))
+                + ".";
+    }
+
+    /** The discrete fit with its p-value, from the number of peers by degree. Empty if the degrees allow no fit. */
+    static String test(Measurement degrees, int samplesMax) {
+        Tally tally = Tally.of(degrees.parts().entrySet().stream()
+                .flatMap(peers -> Collections.nCopies(peers.getValue().intValue(), peers.getKey()).stream())
+                .mapToInt(Integer::parseInt)
+                .toArray());
+        if (tally.distinct() - tally.indexOf(1) < 2) {
+            return "";
+        }
+int samples = Math.min(samplesMax, WORK_MAX / tally.distinct() / tally.distinct());
+if (samples < FEW_SAMPLES) {
+            return "For the p-value of so large an overlay, use 'export --format overlay' and 'measure powerlaw'.";
+        }
+        PowerLawFit fit = PowerLawFit.of(Scale.DISCRETE, tally);
+        Bootstrap test = Bootstrap.of(tally, fit, samples, Seed.of(1));
+        String meaning = fit.tail() < PowerLawStudy.TAIL_MIN
+                ? ", but it covers only " + Numbers.counted(fit.tail(), "peer") + ", too few to show a power law."
+                : ", so the test " + (test.p() < Bootstrap.REJECTED_BELOW ? "rejects" : "does not reject")
+                        + " a power law.";
+        return "The discrete fit gives α\u00a0=\u00a0" + Numbers.fixed(fit.alpha(), 2) + " with "
+                + test.pText().replace(' ', '\u00a0') + meaning;
     }
 }

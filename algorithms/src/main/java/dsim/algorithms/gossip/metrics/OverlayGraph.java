@@ -142,9 +142,14 @@ public abstract class OverlayGraph implements TraceSink {
         return paths.get();
     }
 
-    /** States the size of the overlay and its exponent, however few peers it has. */
+    /** States whether the overlay is connected, and then its size and its exponent, however few peers it has. */
     public Answer answer() {
-        return Answer.of(GossipAnswer.size(edges()), GossipAnswer.exponent(alpha()));
+        Measurement degrees = degreeDistribution();
+        return Answer.of(
+                GossipAnswer.gaps(degrees, components()),
+                GossipAnswer.size(edges()),
+                GossipAnswer.exponent(alpha()),
+                GossipAnswer.test(degrees, GossipAnswer.SAMPLES));
     }
 
     /** The drawing of the overlay, and the chart of its degrees if it has links. */

@@ -10,6 +10,7 @@ import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Table;
+import dsim.document.Value;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
@@ -26,7 +27,7 @@ final class AlphaAnswer {
         List<String> found = Lists.transform(report.powerLaws(), AlphaAnswer::powerLaw);
         Table table = Table.of(
                         "",
-                        "α by the discrete fit, with its 95 % interval",
+                        "α by the discrete fit, with its 95 % interval and p-value",
                         Lists.transform(report.rules(), report::largest))
                 .words("", "rule", fit -> fit.theory().title())
                 .numbers("", "peers", DegreeFit::n)
@@ -36,6 +37,13 @@ final class AlphaAnswer {
                         fit -> Optional.of(fit)
                                 .filter(any -> fit.isLargeEnough() && !fit.isEven())
                                 .map(AlphaAnswer::estimate))
+                .numbers(
+                        "",
+                        "p",
+                        fit -> fit.study()
+                                .filter(any -> fit.isLargeEnough() && !fit.isEven())
+                                .flatMap(PowerLawStudy::bootstrap)
+                                .map(test -> Value.of(test.p(), 2)))
                 .words("", "power law?", AlphaAnswer::finding)
                 .build();
         List<String> sentences = new ArrayList<>();
@@ -63,7 +71,12 @@ final class AlphaAnswer {
                 : "The rule " + fit.theory().title();
         return name + " builds a power law, with α\u00a0=\u00a0"
                 + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " for " + Numbers.grouped(fit.n())
-                + " peers.";
+                + " peers ("
+                + fit.study()
+                        .flatMap(PowerLawStudy::bootstrap)
+                        .orElseThrow()
+                        .pText()
+                        .replace(' ', '\u00a0') + ").";
     }
 
     private static boolean isInTheoryOnly(DegreeFit fit) {
@@ -114,12 +127,12 @@ final class AlphaAnswer {
         if (fit.study().isEmpty()) {
             return "no: equal degrees";
         } else if (fit.isEven()) {
-            return "no: evenly spread degrees";
+            return "no: evenly spread";
         }
         return switch (fit.study().get().finding()) {
             case POWER_LAW -> "yes";
-            case REJECTED -> isInTheoryOnly(fit) ? "in theory; fails the test" : "no: fails the test";
-            case UNDECIDED -> "another law fits as well";
+            case REJECTED -> isInTheoryOnly(fit) ? "in theory; test fails" : "no: fails the test";
+            case UNDECIDED -> "another law fits too";
             case NOT_ENOUGH_DATA -> "sample too small";
             case UNTESTED -> "not tested";
         };

@@ -11,6 +11,7 @@ import dsim.algorithms.gossip.lab.Census.Answer.Missing;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -89,11 +90,15 @@ final class LiveOverlay implements LiveObserver {
     private Document document(int samples) {
         Tally tally =
                 Tally.of(degrees.values().stream().mapToInt(Integer::intValue).toArray());
+        long unlinked = degrees.values().stream().filter(degree -> degree == 0).count();
         Optional<PowerLawStudy> study = DegreeFit.study(tally, PowerLawStudy.Plan.discrete(samples, Seed.of(1)));
         return new Document(
                 "Degrees of a live gossip network",
                 status(study),
-                summary(study),
+                (unlinked == 0
+                                ? ""
+                                : "no link at " + unlinked + " of " + Numbers.counted(degrees.size(), "peer") + "; ")
+                        + summary(study),
                 ImmutableList.of(
                         new Facts("", "", facts(study, tally)),
                         distribution(tally),
@@ -131,6 +136,7 @@ final class LiveOverlay implements LiveObserver {
                         .<Value>map(
                                 interval -> new Value.Estimate(found.fit().alpha(), interval.low(), interval.high()))
                         .orElseGet(() -> Value.of(found.fit().alpha(), 2)))));
+        study.flatMap(PowerLawStudy::bootstrap).ifPresent(test -> facts.add(Facts.fact("p", Value.of(test.p(), 2))));
         PowerLawFit.usual(Scale.CONTINUOUS, tally)
                 .ifPresent(fit -> facts.add(new Fact("alphaUsual", "usual fit", Value.of(fit.alpha(), 2))));
         return facts.build();
