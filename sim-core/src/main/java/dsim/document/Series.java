@@ -1,6 +1,7 @@
 package dsim.document;
 
 import com.google.common.primitives.ImmutableDoubleArray;
+import java.util.OptionalInt;
 
 /**
  * Named data of a chart. Values that an axis cannot show, such as 0 on a logarithmic one, are not drawn.
@@ -12,6 +13,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
  * @param y values; of a band its lower border
  * @param low lower ends of intervals; y where there are none
  * @param high upper ends of intervals; y where there are none
+ * @param colour the number of the colour, from 0; if empty, the position of the series in its chart decides
  */
 public record Series(
         String name,
@@ -20,7 +22,8 @@ public record Series(
         ImmutableDoubleArray to,
         ImmutableDoubleArray y,
         ImmutableDoubleArray low,
-        ImmutableDoubleArray high) {
+        ImmutableDoubleArray high,
+        OptionalInt colour) {
 
     /** The way in which a series is drawn. */
     public enum Shape {
@@ -59,6 +62,23 @@ public record Series(
                         "series '" + name + "' has " + x.length() + " positions and " + list.length() + " values");
             }
         }
+    }
+
+    /** A series whose colour follows from its position in the chart. */
+    public Series(
+            String name,
+            Shape shape,
+            ImmutableDoubleArray x,
+            ImmutableDoubleArray to,
+            ImmutableDoubleArray y,
+            ImmutableDoubleArray low,
+            ImmutableDoubleArray high) {
+        this(name, shape, x, to, y, low, high, OptionalInt.empty());
+    }
+
+    /** Returns this series in the colour with a number, from 0. Give a formula and its measurements the same number. */
+    public Series withColour(int number) {
+        return new Series(name, shape, x, to, y, low, high, OptionalInt.of(number));
     }
 
     /** Marks. */

@@ -17,11 +17,14 @@ import java.util.stream.Stream;
 /** Draws a chart: title, legend, y label, plot and x label from top to bottom. */
 final class ChartPainter {
 
-    private static final double WIDTH = 760;
     private static final double PLOT_HEIGHT = 330;
     private static final double RIGHT = 22;
     private static final double FONT = 13;
     private static final double TITLE_FONT = 15;
+
+    /** How much wider the bold letters of a title are. */
+    private static final double BOLD = 1.1;
+
     private static final double LINE_HEIGHT = 19;
     private static final double BAR_OPACITY = 0.45;
     private static final double BAND_OPACITY = 0.2;
@@ -33,11 +36,14 @@ final class ChartPainter {
     private final Ticks xTicks;
     private final Ticks yTicks;
     private final double left;
-    private final double right = WIDTH - RIGHT;
+    private final double right;
+    private final double width;
     private double top;
     private double bottom;
 
-    ChartPainter(Chart chart) {
+    ChartPainter(Chart chart, double width) {
+        this.width = width;
+        this.right = width - RIGHT;
         this.chart = chart;
         DoubleStream.Builder xs = DoubleStream.builder();
         DoubleStream.Builder ys = DoubleStream.builder();
@@ -81,16 +87,16 @@ final class ChartPainter {
 
     String painted(String id) {
         ImmutableList<Series> series = chart.series();
-        List<String> titleLines = TextWidth.wrap(chart.title(), TITLE_FONT, WIDTH - 20);
+        List<String> titleLines = TextWidth.wrap(chart.title(), TITLE_FONT, width / BOLD);
         Legend legend = new Legend(
                 Stream.concat(series.stream().map(Series::name), lying.stream().map(Rule::label))
                         .collect(toImmutableList()),
-                WIDTH);
+                width);
         RuleLabels labels = new RuleLabels();
         double titleBottom = 12 + titleLines.size() * (LINE_HEIGHT + 1);
         top = titleBottom + legend.height() + LINE_HEIGHT + 12 + labels.rows.size() * LINE_HEIGHT;
-        bottom = top + PLOT_HEIGHT;
-        Svg svg = new Svg(id, WIDTH, bottom + 46, chart.title(), chart.description());
+        bottom = top + StrictMath.min(PLOT_HEIGHT, 0.7 * width);
+        Svg svg = new Svg(id, width, bottom + 46, chart.title(), chart.description());
         for (int i = 0; i < titleLines.size(); i++) {
             svg.words("title", 0, 22 + i * (LINE_HEIGHT + 1), "start", titleLines.get(i));
         }
@@ -101,7 +107,7 @@ final class ChartPainter {
         svg.end("clipPath");
         svg.begin("g", "clip-path", "url(#" + id + "-plot)");
         for (int i = 0; i < series.size(); i++) {
-            draw(svg, series.get(i), Look.of(i));
+            draw(svg, series.get(i), look(i));
         }
         for (Rule rule : lying) {
             svg.line("rule", left, toY(rule.at()), right, toY(rule.at()));
@@ -114,11 +120,15 @@ final class ChartPainter {
         return svg.finished();
     }
 
+    private Look look(int series) {
+        return Look.of(chart.series().get(series).colour().orElse(series));
+    }
+
     private void symbol(Svg svg, int index, double x, double middle) {
         if (index >= chart.series().size()) {
             svg.line("rule", x, middle, x + Legend.SYMBOL, middle);
         } else {
-            symbol(svg, chart.series().get(index).shape(), Look.of(index), x, middle);
+            symbol(svg, chart.series().get(index).shape(), look(index), x, middle);
         }
     }
 
@@ -156,7 +166,7 @@ final class ChartPainter {
             double half = TextWidth.of(tick.label(), FONT) / 2;
             svg.line("grid", x, top, x, bottom);
             if (x - half > free) {
-                double inside = StrictMath.min(x, WIDTH - 2 - half);
+                double inside = StrictMath.min(x, width - 2 - half);
                 svg.words("faint", inside, bottom + 19, "middle", tick.label());
                 free = x + half + 6;
             }
@@ -194,7 +204,7 @@ final class ChartPainter {
 
         private double middle(Rule rule) {
             double half = width(rule) / 2;
-            return StrictMath.max(half, StrictMath.min(WIDTH - half, toX(rule.at())));
+            return StrictMath.max(half, StrictMath.min(width - half, toX(rule.at())));
         }
 
         private boolean touches(Rule one, Rule other) {
@@ -276,8 +286,8 @@ final class ChartPainter {
                 double to = toX(each.to().get(i));
                 double base = yTicks.isLog() ? bottom : toY(0);
                 double y = toY(each.y().get(i));
-                double width = StrictMath.max(1, to - from - 0.8);
-                look.area(svg, from, StrictMath.min(y, base), width, StrictMath.abs(base - y), BAR_OPACITY);
+                double thickness = StrictMath.max(1, to - from - 0.8);
+                look.area(svg, from, StrictMath.min(y, base), thickness, StrictMath.abs(base - y), BAR_OPACITY);
             }
         }
     }

@@ -38,6 +38,8 @@ public final class Drawing {
             }
             """;
 
+    private static final int WIDTH = 760;
+
     private Drawing() {}
 
     /**
@@ -46,7 +48,12 @@ public final class Drawing {
      * @param id a unique name on the page, of letters, digits and hyphens
      */
     public static String svg(Chart chart, String id) {
-        return new ChartPainter(chart).painted(id);
+        return svg(chart, id, WIDTH);
+    }
+
+    /** Draws a chart for a width in pixels, such as the width of a phone. The letters keep their size. */
+    public static String svg(Chart chart, String id, int width) {
+        return new ChartPainter(chart, width).painted(id);
     }
 
     /**
@@ -55,7 +62,12 @@ public final class Drawing {
      * @param id see {@link #svg(Chart, String)}
      */
     public static String svg(Timeline timeline, String id) {
-        return new TimelinePainter(timeline).painted(id);
+        return svg(timeline, id, WIDTH);
+    }
+
+    /** Draws a timeline for a width in pixels. The letters keep their size. */
+    public static String svg(Timeline timeline, String id, int width) {
+        return new TimelinePainter(timeline).painted(id, width);
     }
 
     /**

@@ -26,11 +26,15 @@ final class Legend {
         void draw(int index, double x, double middle);
     }
 
-    private final ImmutableList<String> names;
+    /** The lines of each name. A name that is wider than the drawing has several, and a row of its own. */
+    private final List<List<String>> names;
+
     private final List<List<Integer>> rows = new ArrayList<>();
 
     Legend(ImmutableList<String> names, double width) {
-        this.names = names;
+        this.names = names.stream()
+                .map(name -> TextWidth.wrap(name, FONT, width - SYMBOL - 8))
+                .toList();
         double used = width;
         for (int i = 0; i < names.size(); i++) {
             if (used + width(i) > width) {
@@ -43,11 +47,15 @@ final class Legend {
     }
 
     private double width(int index) {
-        return SYMBOL + 8 + TextWidth.of(names.get(index), FONT) + 16;
+        return SYMBOL + 8 + TextWidth.of(String.join(" ", names.get(index)), FONT) + 16;
     }
 
     double height() {
-        return rows.size() * ROW;
+        return rows.stream().mapToDouble(this::height).sum();
+    }
+
+    private double height(List<Integer> row) {
+        return names.get(row.get(0)).size() * ROW;
     }
 
     void draw(Svg svg, double top, Symbol symbol) {
@@ -56,10 +64,13 @@ final class Legend {
             double x = 0;
             for (int index : row) {
                 symbol.draw(index, x, baseline - 4.5);
-                svg.words("", x + SYMBOL + 8, baseline, "start", names.get(index));
+                List<String> lines = names.get(index);
+                for (int i = 0; i < lines.size(); i++) {
+                    svg.words("", x + SYMBOL + 8, baseline + i * ROW, "start", lines.get(i));
+                }
                 x += width(index);
             }
-            baseline += ROW;
+            baseline += height(row);
         }
     }
 }

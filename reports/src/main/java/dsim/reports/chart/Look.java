@@ -22,7 +22,7 @@ record Look(String colour, String dash, String outline) {
 
     /** The style of the series with an index, from 0. */
     static Look of(int index) {
-        int turn = index % OUTLINES.length;
+        int turn = Math.floorMod(index, OUTLINES.length);
         return new Look("var(--c" + turn + ")", DASHES[turn], OUTLINES[turn]);
     }
 

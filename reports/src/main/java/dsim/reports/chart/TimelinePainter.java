@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** Draws a timeline: title, legend, one lane per node, and the time axis. */
 final class TimelinePainter {
 
-    private static final double WIDTH = 760;
     private static final double RIGHT = 22;
     private static final double LANE = 24;
     private static final double FONT = 13;
@@ -30,15 +29,15 @@ final class TimelinePainter {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    String painted(String id) {
+    String painted(String id, double width) {
         ImmutableList<String> lanes = timeline.lanes();
         double widest = 0;
         for (String lane : lanes) {
             widest = StrictMath.max(widest, TextWidth.of(lane, FONT));
         }
-        double left = StrictMath.min(widest, WIDTH / 3) + 20;
-        double right = WIDTH - RIGHT;
-        Legend legend = new Legend(kinds, WIDTH);
+        double left = StrictMath.min(widest, width / 3) + 20;
+        double right = width - RIGHT;
+        Legend legend = new Legend(kinds, width);
         double top = 38 + legend.height();
         double bottom = top + lanes.size() * LANE;
         Ticks ticks = Ticks.of(
@@ -49,13 +48,18 @@ final class TimelinePainter {
                         .mapToDouble(Double::doubleValue)
                         .toArray());
         DoubleUnaryOperator toX = time -> left + ticks.share(time) * (right - left);
-        Svg svg = new Svg(id, WIDTH, bottom + 46, timeline.title(), timeline.caption());
+        Svg svg = new Svg(id, width, bottom + 46, timeline.title(), timeline.caption());
         svg.words("title", 0, 22, "start", timeline.title());
         legend.draw(svg, 28, (index, x, middle) -> symbol(svg, kinds.get(index), x, middle));
+        double free = Double.NEGATIVE_INFINITY;
         for (Ticks.Tick tick : ticks.labelled()) {
             double x = toX.applyAsDouble(tick.value());
             svg.line("grid", x, top, x, bottom);
-            svg.words("faint", x, bottom + 19, "middle", tick.label());
+            double half = TextWidth.of(tick.label(), FONT) / 2;
+            if (x - half > free) {
+                svg.words("faint", x, bottom + 19, "middle", tick.label());
+                free = x + half + 6;
+            }
         }
         svg.line("axis", left, bottom, right, bottom);
         svg.words("", right, bottom + 38, "end", timeline.axis().label());

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 /** Prints a document as a self-contained HTML file. Supports light mode, dark mode and printing. */
 public final class HtmlPrinter {
 
+    private static final int PHONE_WIDTH = 360;
     private static final int GRAPH_NODES_MAX = 350;
 
     /** A program makes longer data of a diagram again. */
@@ -53,6 +54,10 @@ public final class HtmlPrinter {
         a { color: inherit; }
         dt { color: var(--faint); } dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
         figure { margin: 20px 0; }
+        figure .for-phone { display: none; }
+        figure button { font: inherit; font-size: 14px; color: var(--ink); background: var(--panel); cursor: pointer;
+          border: 1px solid var(--line); border-radius: 4px; padding: 3px 9px; }
+        @media print, (scripting: none) { figure button { display: none; } }
         figcaption { color: var(--faint); font-size: 14px; margin-top: 6px; max-width: 760px; }
         .scroll { overflow-x: auto; margin: 18px 0; }
         table { border-collapse: collapse; font-size: 14px; line-height: 1.35; }
@@ -71,9 +76,7 @@ public final class HtmlPrinter {
           h1 { font-size: 17px; } .answer { font-size: 14px; }
           table { font-size: 12px; } th, td { padding: 4px; min-width: 0; }
           td:not(.n) { min-width: 4em; }
-          figure { overflow-x: auto; } figure .drawing { min-width: 680px; }
-          figure::before { content: "Scroll sideways for the rest →"; display: block; color: var(--faint); font-size: 12px; }
-          figure::before, figcaption { position: sticky; left: 0; }
+          figure .for-desk { display: none; } figure .for-phone { display: block; }
           dl { display: block; } dd { margin: 0 0 8px; }
         }
         @media screen and (prefers-color-scheme: dark) {
@@ -88,7 +91,7 @@ public final class HtmlPrinter {
           h2 { break-after: avoid; }
           figure, .verdict, .scroll, tr, pre { break-inside: avoid; }
           .scroll, figure { overflow: visible; } table { font-size: 9.5pt; }
-          figure .drawing { max-width: 150mm; min-width: 0; }
+          figure .drawing { max-width: 150mm; }
         }
         """;
 
@@ -127,19 +130,27 @@ public final class HtmlPrinter {
     }
 
     private void document(Document document, PageProgram program) {
+        content(document);
+        String body = html.toString(); // the head depends on whether the body has drawings
+        html.setLength(0);
         html.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         html.append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
         boolean hasDiagram = document.sections().stream().anyMatch(SpaceTime.class::isInstance);
+        String script = hasDiagram ? SpaceTimePage.script() : drawings > 0 ? SpaceTimePage.scriptOfFigures() : "";
         html.append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
                         + " 'unsafe-inline'")
-                .append(hasDiagram ? "; script-src " + SpaceTimePage.scriptSource() + program.scriptSources() : "")
+                .append(
+                        script.isEmpty()
+                                ? ""
+                                : "; img-src data:; script-src " + SpaceTimePage.sourceOf(script)
+                                        + program.scriptSources())
                 .append("\">\n");
         element("title", document.title());
         html.append("<style>\n").append(STYLE).append(Drawing.STYLE).append(hasDiagram ? SpaceTimePage.style() : "");
         html.append(program.style()).append("</style>\n</head>\n<body>\n");
-        content(document);
-        if (hasDiagram) {
-            html.append("<script>").append(SpaceTimePage.script()).append("</script>\n");
+        html.append(body);
+        if (!script.isEmpty()) {
+            html.append("<script>").append(script).append("</script>\n");
         }
         html.append(program.scriptElement()).append("</body>\n</html>\n");
     }
@@ -177,11 +188,15 @@ public final class HtmlPrinter {
 
     private void section(Section section) {
         if (section instanceof Chart chart && !chart.title().isEmpty()) {
-            figure(Drawing.svg(chart, "figure-" + ++drawings), chart.caption());
+            figure(
+                    inTwoWidths(Drawing.svg(chart, nextId()), Drawing.svg(chart, nextId(), PHONE_WIDTH)),
+                    chart.caption());
         } else if (section instanceof Timeline timeline) {
-            figure(Drawing.svg(timeline, "figure-" + ++drawings), timeline.caption());
+            figure(
+                    inTwoWidths(Drawing.svg(timeline, nextId()), Drawing.svg(timeline, nextId(), PHONE_WIDTH)),
+                    timeline.caption());
         } else if (section instanceof RingDiagram ring && !ring.title().isEmpty()) {
-            figure(Drawing.svg(ring, "figure-" + ++drawings), ring.caption());
+            figure(Drawing.svg(ring, nextId()), ring.caption());
         } else if (section instanceof GraphDiagram graph) {
             graph(graph);
         } else if (section instanceof SpaceTime diagram) {
@@ -219,7 +234,7 @@ public final class HtmlPrinter {
                     "More than " + GRAPH_NODES_MAX
                             + " nodes are not drawn. 'export --format overlay' writes them for Gephi.");
         } else if (!graph.nodes().isEmpty()) {
-            figure(Drawing.svg(graph, "figure-" + ++drawings), "");
+            figure(Drawing.svg(graph, nextId()), "");
         }
     }
 
@@ -302,8 +317,19 @@ public final class HtmlPrinter {
         return url.toString();
     }
 
+    private String nextId() {
+        return "figure-" + ++drawings;
+    }
+
+    /** The style sheet shows one of the two drawings. A wide drawing that is only scaled down would have unreadable letters. */
+    private static String inTwoWidths(String wide, String narrow) {
+        return "<div class=\"for-desk\">" + wide + "</div><div class=\"for-phone\">" + narrow + "</div>\n";
+    }
+
     private void figure(String svg, String caption) {
         html.append("<figure>\n").append(svg);
+        html.append("<button type=\"button\" data-save=\"svg\">Save SVG</button>\n");
+        html.append("<button type=\"button\" data-save=\"png\">Save PNG</button>\n");
         if (!caption.isEmpty()) {
             element("figcaption", caption);
         }

@@ -33,6 +33,7 @@ public final class SpaceTimePage {
             "arrows",
             "svg",
             "canvas",
+            "picture",
             "panels",
             "input");
 
@@ -116,8 +117,14 @@ public final class SpaceTimePage {
                 + PLAYER_SCRIPTS.stream()
                         .map(job -> resource("player-" + job + ".js"))
                         .collect(Collectors.joining())
+                + resource("figures.js")
                 + resource("player.js")
                 + resource("spacetime.js"));
+    }
+
+    /** The script of a page that has charts, but no space-time diagram. */
+    static String scriptOfFigures() {
+        return compact(resource("figures.js"));
     }
 
     /** A script without indents and lines of comments. */
@@ -126,10 +133,6 @@ public final class SpaceTimePage {
     }
 
     /** The source expression of the content security policy that allows only this script. */
-    static String scriptSource() {
-        return sourceOf(script());
-    }
-
     static String sourceOf(String script) {
         byte[] hash =
                 Hashing.sha256().hashString(script, StandardCharsets.UTF_8).asBytes();

@@ -101,23 +101,7 @@ function createScreen(view, canvas) {
     return seconds(timeAt(place), Math.min(9, Math.max(3, 4 - Math.floor(Math.log10((timeAt(to) - timeAt(from)) / 1e9 + 1e-9)))));
   }
 
-  function save(format) {
-    const paper = colours(true);
-    const download = blob => {
-      const anchor = make('a', canvas.parentNode, {href: URL.createObjectURL(blob), download: 'space-time.' + format});
-      anchor.click();
-      anchor.remove();
-    };
-    if (format === 'svg') {
-      const svg = new SvgPen(Math.round(view.width), Math.round(height()), paper.paper);
-      draw(view, svg, paper);
-      download(new Blob([svg], {type: 'image/svg+xml'}));
-    } else {
-      paint(paper);
-      canvas.toBlob(download);
-    }
-    redraw();
-  }
+  const save = format => savePicture(pictureOfDiagram(view, colours(true)), 'space-time', format);
 
   function resize() {
     view.width = Math.max(300, canvas.clientWidth);

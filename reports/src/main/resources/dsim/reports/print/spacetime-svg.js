@@ -13,6 +13,7 @@ class SvgPen {
   round(number) { return Math.round(number * 100) / 100; }
   save() { this.saved.push(this.groups); this.groups = 0; }
   restore() { this.parts.push('</g>'.repeat(this.groups)); this.groups = this.saved.pop(); }
+  translate(x, y) { this.parts.push(`<g transform="translate(${x} ${y})">`); this.groups++; }
   beginPath() { this.path = []; }
   closePath() { this.path.push('z'); }
   moveTo(x, y) { this.path.push(`M${this.round(x)} ${this.round(y)}`); }

@@ -52,7 +52,8 @@ final class AlphaCharts {
 
     /** The usual fit of every rule against the number of peers, with the claim as thin lines. */
     static Chart usualFits(AlphaReport report) {
-        Chart.Builder chart = Chart.titled("", "α by the usual fit, for each rule", Axis.log("peers N"), Axis.log("α"));
+        Chart.Builder chart =
+                Chart.titled("", "α by the usual fit, for each rule", Axis.log("number of peers N"), Axis.log("α"));
         for (AttachmentTheory rule : report.rules()) {
             List<DegreeFit> fitted = report.of(rule).stream()
                     .filter(fit -> fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
@@ -80,37 +81,42 @@ final class AlphaCharts {
                 new double[] {4, 20, 30, StrictMath.max(31, report.sizes().last())},
                 new double[] {4.75, 2.95, 2, 2},
                 new double[] {4.85, 3.05, 3, 3});
-        Chart forPrograms = discreteFits(report, bySize("alpha", "").with(claim));
-        long sizes = report.fits().stream()
-                .filter(fit -> fit.theory().exponent().isPresent() && hasExponent(fit))
-                .map(DegreeFit::n)
-                .distinct()
-                .count();
-        return sizes < 2
-                ? ImmutableList.of(forPrograms)
-                : ImmutableList.of(
-                        discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law")),
-                        forPrograms);
+        Chart.Builder forPrograms = discreteFits(report, bySize("alpha", "").with(claim));
+        Chart.Builder forPeople =
+                discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law"));
+        double[] sizes = report.fits().stream().filter(fit -> fit.theory().exponent().isPresent() && hasExponent(fit)).mapToDouble(DegreeFit::n).distinct().sorted().toArray();
+        for (AttachmentTheory rule : report.rules()) {
+            rule.exponent().ifPresent(theory -> {
+                String name = "theory, " + rule.title();
+                forPrograms.level(theory, name);
+                forPeople.with(
+                        Series.line(name, sizes, Arrays.stream(sizes).map(n -> theory).toArray()).withColour(report.colour(rule)));
+            });
+        }
+        return sizes.length < 2
+                ? ImmutableList.of(forPrograms.build())
+                : ImmutableList.of(forPeople.build(), forPrograms.build());
     }
 
     private static Chart.Builder bySize(String key, String title) {
-        return Chart.titled(key, title, Axis.log("peers N"), Axis.linear("α"));
+        return Chart.titled(key, title, Axis.log("number of peers N"), Axis.linear("α"));
     }
 
-    private static Chart discreteFits(AlphaReport report, Chart.Builder chart) {
+    private static Chart.Builder discreteFits(AlphaReport report, Chart.Builder chart) {
         for (AttachmentTheory rule : report.rules()) {
             ImmutableList<DegreeFit> own =
                     report.of(rule).stream().filter(AlphaCharts::hasExponent).collect(toImmutableList());
-            rule.exponent()
-                    .ifPresent(theory -> chart.with(Series.estimates(
-                                    rule.title(),
-                                    own.stream().mapToDouble(DegreeFit::n).toArray(),
-                                    numbers(own, study -> study.fit().alpha()),
-                                    numbers(own, AlphaReport::low),
-                                    numbers(own, AlphaReport::high)))
-                            .level(theory, "theory, " + rule.title()));
+            if (rule.exponent().isPresent()) {
+                chart.with(Series.estimates(
+                                rule.title(),
+                                own.stream().mapToDouble(DegreeFit::n).toArray(),
+                                numbers(own, study -> study.fit().alpha()),
+                                numbers(own, AlphaReport::low),
+                                numbers(own, AlphaReport::high))
+                        .withColour(report.colour(rule)));
+            }
         }
-        return chart.caption("With 95 % intervals.").build();
+        return chart.caption("With 95 % intervals.");
     }
 
     private static double[] numbers(ImmutableList<DegreeFit> fits, ToDoubleFunction<PowerLawStudy> number) {
@@ -120,19 +126,19 @@ final class AlphaCharts {
     }
 
     /** The degrees with the largest number of peers, beside theory or the fitted laws. */
-    static Optional<Chart> degrees(DegreeFit fit) {
+    static Optional<Chart> degrees(DegreeFit fit, int colour) {
         String key = fit.theory().title();
         String title = key + ", N = " + Numbers.grouped(fit.n());
         if (fit.theory().rule().isTopHalf()) {
-            return Optional.of(byRank(key, title, fit));
+            return Optional.of(byRank(key, title, fit, colour));
         }
         return fit.theory()
                 .law()
-                .map(law -> besideTheory(key, title, fit.tally(), law))
+                .map(law -> besideTheory(key, title, fit.tally(), law, colour))
                 .or(() -> fit.study().map(study -> TailCharts.survival(key, title, "degree k", fit.tally(), study)));
     }
 
-    private static Chart besideTheory(String key, String title, Tally tally, DegreeLaw law) {
+    private static Chart besideTheory(String key, String title, Tally tally, DegreeLaw law, int colour) {
         double[] k = new double[tally.distinct()];
         double[] observed = new double[k.length];
         double[] theory = new double[k.length];
@@ -144,12 +150,12 @@ final class AlphaCharts {
             reaching -= tally.count(i);
         }
         return Chart.titled(key, title, Axis.log("degree k"), Axis.log("share of peers ≥ k"))
-                .with(Series.points("measured", k, observed))
-                .with(Series.line("theory", k, theory))
+                .with(Series.points("measured", k, observed).withColour(colour))
+                .with(Series.line("theory", k, theory).withColour(colour))
                 .build();
     }
 
-    private static Chart byRank(String key, String title, DegreeFit fit) {
+    private static Chart byRank(String key, String title, DegreeFit fit, int colour) {
         int[] half = fit.halfGraph();
         int[] ranks = IntStream.range(0, half.length)
                 .filter(i -> i % StrictMath.max(1, half.length / 100) == 0)
@@ -157,15 +163,17 @@ final class AlphaCharts {
         double[] x = Arrays.stream(ranks).mapToDouble(i -> i + 1.0).toArray();
         return Chart.titled(key, title, Axis.linear("peer, by rising degree"), Axis.linear("degree"))
                 .with(Series.line(
-                        "half graph",
-                        x,
-                        Arrays.stream(ranks).mapToDouble(i -> half[i]).toArray()))
+                                "half graph",
+                                x,
+                                Arrays.stream(ranks).mapToDouble(i -> half[i]).toArray())
+                        .withColour(colour))
                 .with(Series.points(
-                        "measured",
-                        x,
-                        Arrays.stream(ranks)
-                                .mapToDouble(i -> fit.degrees().get(i))
-                                .toArray()))
+                                "measured",
+                                x,
+                                Arrays.stream(ranks)
+                                        .mapToDouble(i -> fit.degrees().get(i))
+                                        .toArray())
+                        .withColour(colour))
                 .build();
     }
 

@@ -44,6 +44,11 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return fits.stream().map(DegreeFit::theory).distinct().collect(toImmutableList());
     }
 
+    /** The number of a rule's colour in the charts. */
+    int colour(AttachmentTheory rule) {
+        return rules().indexOf(rule);
+    }
+
     ImmutableSortedSet<Integer> sizes() {
         return fits.stream()
                 .map(DegreeFit::n)
@@ -292,7 +297,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         AlphaAnswer.originOfTheClaim(fits)
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));
 
-        rules().forEach(rule -> AlphaCharts.degrees(largest(rule)).ifPresent(sections::add));
+        rules().forEach(rule -> AlphaCharts.degrees(largest(rule), colour(rule)).ifPresent(sections::add));
         sections.add(tallies(), DeprecatedFields.of(fits));
         sections.add(new Paragraphs(
                 "notes",

@@ -122,7 +122,8 @@ public final class ThroughputTable implements ReportObserver {
         return Chart.titled("throughputChart", TITLE, Axis.log("loss [%]"), Axis.log("throughput [Mbit/s]"))
                 .describedAs("The throughput of the clients against the loss of their links, with Mathis's formula.")
                 .with(Series.line("Mathis's formula", loss, column(rows, row -> row.path.bitsPerSecond() / MEGA)))
-                .with(Series.points("measured", loss, column(rows, row -> row.bitsPerSecond / MEGA)))
+                .with(Series.points("measured", loss, column(rows, row -> row.bitsPerSecond / MEGA))
+                        .withColour(0))
                 .build();
     }
 

@@ -180,8 +180,8 @@ public final class DistributionStudy {
                         + " means, with 95 % intervals where the runs give one.")
                 .with(Series.line("server only, least: N F/u_s", x, curve(x, DistributionTrial::serverBound)))
                 .with(Series.line("with peers, least: N F/(u_s + N u)", x, curve(x, DistributionTrial::peerBound)))
-                .with(measured("server only, measured", servers))
-                .with(measured("with peers, measured", swarms))
+                .with(measured("server only, measured", servers).withColour(0))
+                .with(measured("with peers, measured", swarms).withColour(1))
                 .build();
     }
 
