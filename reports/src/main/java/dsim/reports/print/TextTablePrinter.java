@@ -53,7 +53,8 @@ final class TextTablePrinter {
                 table.key(),
                 table.title(),
                 chosen(table.columns(), kept),
-                1,
+                Math.max(1, (int)
+                        IntStream.of(kept).filter(i -> i < table.leading()).count()),
                 table.rows().stream().map(row -> chosen(row, kept)).collect(ImmutableList.toImmutableList()));
     }
 

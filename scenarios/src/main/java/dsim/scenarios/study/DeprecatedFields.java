@@ -49,7 +49,7 @@ final class DeprecatedFields {
         boolean isFirst = point.point().values().equals(first.point().values());
         point.values().forEach((metric, values) -> {
             Summary summary = Summary.of(values);
-            metrics.put(metric, statistics(summary, point.point().mean(metric, summary), shown.contains(metric)));
+            metrics.put(metric, statistics(summary, point.mean(metric).orElseThrow(), shown.contains(metric)));
             if (!isFirst) {
                 point.difference(metric, first)
                         .ifPresent(difference -> fromFirst.put(

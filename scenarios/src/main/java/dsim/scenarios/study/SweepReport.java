@@ -1,20 +1,16 @@
 package dsim.scenarios.study;
 
-import com.google.common.base.Joiner;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Answer;
-import dsim.document.Axis;
-import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Command;
 import dsim.document.Document;
@@ -22,7 +18,6 @@ import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
 import dsim.document.Section;
-import dsim.document.Series;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -34,8 +29,6 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +36,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -58,18 +50,14 @@ public final class SweepReport {
     private static final int BOOTSTRAP_SAMPLES = 1000;
     private static final Seed BOOTSTRAP_SEED = Seed.of(1);
 
-    /** The maximum number of lines in a chart. */
-    private static final int LINES_MAX = 6;
-
     private static final int BRIEF_METRICS_MAX = 2;
-
-    private static final Pattern QUANTITY = Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)\\s*([A-Za-z%/]*)");
 
     private final SweepResult result;
     private final Scenario scenario;
     private final ImmutableList<Fact> overrides;
     private final Function<ImmutableList<String>, Command> command;
     private final ImmutableMap<String, String> units;
+    private final SweepLabels labels;
     private final ImmutableList<Point> points;
     private final ImmutableList<String> shown;
 
@@ -77,8 +65,13 @@ public final class SweepReport {
      * A point of the grid with its runs.
      *
      * @param values the values of each metric, in the order of the seeds; without infinite ones
+     * @param means the mean of each metric, computed when it is first needed
      */
-    record Point(SweepPoint point, ImmutableList<RunSummary> runs, ImmutableSortedMap<String, double[]> values) {
+    record Point(
+            SweepPoint point,
+            ImmutableList<RunSummary> runs,
+            ImmutableSortedMap<String, double[]> values,
+            ImmutableMap<String, Supplier<MeanInterval>> means) {
 
         static Point of(SweepPoint point, ImmutableList<RunSummary> runs) {
             Set<String> names = new HashSet<>();
@@ -89,8 +82,12 @@ public final class SweepReport {
             }
             Map<String, double[]> values = ImmutableMap.copyOf(
                     Maps.transformValues(columns, column -> column.build().toArray()));
-            return new Point(
-                    point, runs, ImmutableSortedMap.copyOf(Maps.filterValues(values, column -> column.length > 0)));
+            ImmutableSortedMap<String, double[]> present =
+                    ImmutableSortedMap.copyOf(Maps.filterValues(values, column -> column.length > 0));
+            ImmutableMap.Builder<String, Supplier<MeanInterval>> means = ImmutableMap.builder();
+            present.forEach((name, column) ->
+                    means.put(name, Suppliers.memoize(() -> point.mean(name, Summary.of(column)))));
+            return new Point(point, runs, present, means.buildOrThrow());
         }
 
         Outcomes outcomes() {
@@ -102,7 +99,7 @@ public final class SweepReport {
         }
 
         Optional<MeanInterval> mean(String metric) {
-            return Optional.ofNullable(values.get(metric)).map(column -> point.mean(metric, Summary.of(column)));
+            return Optional.ofNullable(means.get(metric)).map(Supplier::get);
         }
 
         /**
@@ -120,12 +117,6 @@ public final class SweepReport {
                 }
             }
             return differences.size() < 2 ? Optional.empty() : Optional.of(Summary.of(Doubles.toArray(differences)));
-        }
-
-        /** The number of a value with a unit, such as 30 for {@code 30%}. */
-        double at(String path) {
-            Matcher quantity = QUANTITY.matcher(String.valueOf(point.values().get(path)));
-            return quantity.matches() ? Double.parseDouble(quantity.group(1)) : Double.NaN;
         }
     }
 
@@ -155,6 +146,7 @@ public final class SweepReport {
                         MetricDefinition::name, measure -> measure.unit().symbol(), (a, b) -> a));
         this.points = Streams.zip(result.plan().points().stream(), result.runs().stream(), Point::of)
                 .collect(ImmutableList.toImmutableList());
+        this.labels = new SweepLabels(result.plan());
         this.shown = shown();
     }
 
@@ -179,11 +171,6 @@ public final class SweepReport {
         return present.isEmpty() ? ImmutableList.of("messages.sent") : present;
     }
 
-    private String heading(String metric) {
-        String unit = unit(metric);
-        return unit.isEmpty() ? metric : metric + " [" + unit + "]";
-    }
-
     /** A part has the unit of the whole. */
     private String unit(String metric) {
         String whole = metric;
@@ -195,13 +182,21 @@ public final class SweepReport {
 
     public Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(new Facts("overrides", "Overrides", overrides), header(), points());
+        sections.add(new Facts("overrides", "Overrides", overrides), header());
+        if (!isChanged()) {
+            sections.add(purpose("", "question"));
+        }
+        sections.add(points());
         if (result.runs().size() > 1 && result.runs().get(0).size() > 1) {
             sections.add(differences());
         }
         sections.addAll(new SweepFailures(result.plan(), command).sections(runs(), result.outcome()))
-                .add(statistics(), DeprecatedFields.of(points, shown))
-                .addAll(charts());
+                .add(statistics(), DeprecatedFields.of(points, shown));
+        SweepCharts charts = new SweepCharts(points, labels);
+        shown.forEach(metric -> sections.addAll(charts.of(metric, unit(metric))));
+        if (isChanged()) {
+            sections.add(purpose("The scenario as it is written, without the changes of this sweep", "asks"));
+        }
         sections.add(SweepNotes.of(result.plan(), points, shown), answer());
         return new Document(
                 title(), result.outcome(), summary(), sections.build(), Optional.of(data()), ImmutableList.of());
@@ -209,19 +204,16 @@ public final class SweepReport {
 
     /** The first metric in words, the means of the first few, and the first run that did not pass or else the warnings. */
     private Answer answer() {
-        Table.Columns<Point> means = table("", "Means, with 95 % intervals", points, point -> point)
+        Table.Columns<Point> means = tableOfPoints("", "Means, with 95 % intervals", points)
                 .numbers(
                         "",
                         "passed",
                         point -> point.count(Status.PASS) + "/"
                                 + point.outcomes().counted());
-        shown.stream()
-                .limit(BRIEF_METRICS_MAX)
-                .forEach(metric -> means.with(
-                        Column.numbers("", metric, unit(metric)),
-                        point -> point.mean(metric).map(MeanInterval::estimate)));
+        shown.stream().limit(BRIEF_METRICS_MAX).forEach(metric -> addMeans(means, metric, point -> point.mean(metric)));
         SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
+                        SweepNotes.splitOverlays(points, shown),
                         trend(shown.get(0)),
                         SweepNotes.lateNodes(result.plan()),
                         untestedPoint(),
@@ -302,13 +294,24 @@ public final class SweepReport {
         facts.add(new Fact("failed", "", result.count(Status.FAIL)));
         facts.add(new Fact("vacuous", "", result.count(Status.VACUOUS)));
         facts.add(new Fact("leftOut", "", result.outcomes().leftOut()));
+        return new Facts("", "", facts.build());
+    }
+
+    /** Whether the runs differ from the scenario file. Its question may then name wrong numbers, and must not head the report. */
+    private boolean isChanged() {
+        return !paths().isEmpty() || !overrides.isEmpty();
+    }
+
+    /** The question of the scenario, and the answer that it expects. */
+    private Facts purpose(String title, String labelOfQuestion) {
+        ImmutableList.Builder<Fact> facts = ImmutableList.builder();
         if (!scenario.question().isEmpty()) {
-            facts.add(Facts.fact("question", scenario.question()));
+            facts.add(new Fact("question", labelOfQuestion, scenario.question()));
         }
         if (!scenario.expected().isEmpty()) {
             facts.add(Facts.fact("expected", scenario.expected()));
         }
-        return new Facts("", "", facts.build());
+        return new Facts("", title, facts.build());
     }
 
     // ---- tables
@@ -317,7 +320,29 @@ public final class SweepReport {
         return result.plan().points().get(0).values().keySet().asList();
     }
 
-    /** A table with columns for the varied values. */
+    /** A table for people, with a row for each of some points and a column for each varied value. */
+    private Table.Columns<Point> tableOfPoints(String key, String title, List<Point> rows) {
+        Table.Columns<Point> table = Table.of(key, title, rows);
+        paths().forEach(path -> table.numbers(
+                path, labels.path(path), row -> row.point().values().get(path)));
+        return table;
+    }
+
+    /** Adds a column of means for JSON, and a column for people that also says where the seeds are too few for an interval. */
+    private void addMeans(Table.Columns<Point> table, String metric, Function<Point, Optional<MeanInterval>> mean) {
+        table.numbers(metric, "", point -> mean.apply(point).map(MeanInterval::estimate))
+                .with(
+                        Column.numbers("", SweepLabels.metric(metric), unit(metric)),
+                        point -> mean.apply(point).map(SweepReport::cell));
+    }
+
+    private static Value cell(MeanInterval mean) {
+        return SweepNotes.lacksSeeds(mean)
+                ? Value.of(Numbers.significant(mean.mean(), 6) + " (too few seeds)")
+                : mean.estimate();
+    }
+
+    /** A table for export, with the paths of the varied values as its first columns. */
     private <R> Table.Columns<R> table(String key, String title, Iterable<R> records, Function<R, Point> point) {
         Table.Columns<R> table = Table.of(key, title, records);
         paths().forEach(path -> table.numbers(
@@ -327,7 +352,7 @@ public final class SweepReport {
 
     /** The outcomes and mean metrics of each point. */
     private Table points() {
-        Table.Columns<Point> table = table("points", "Means at each point", points, point -> point)
+        Table.Columns<Point> table = tableOfPoints("points", "Means at each point", points)
                 .leading(StrictMath.max(1, paths().size()))
                 .numbers("runs", "runs", point -> point.runs().size())
                 .numbers("passed", "passed", point -> point.count(Status.PASS))
@@ -340,31 +365,27 @@ public final class SweepReport {
             table.numbers(
                     "leftOut", "of these, left out", point -> point.outcomes().leftOut());
         }
-        shown.forEach(metric -> table.with(
-                Column.numbers(metric, metric, unit(metric)),
-                point -> point.mean(metric).map(MeanInterval::estimate)));
+        shown.forEach(metric -> addMeans(table, metric, point -> point.mean(metric)));
         return table.build();
     }
 
     /** The paired differences between each point and the first one. */
     private Table differences() {
         Point base = points.get(0);
-        Table.Columns<Point> table = table(
+        Table.Columns<Point> table = tableOfPoints(
                         "differences",
-                        "Difference from " + base.point().label() + ", with the same seeds",
-                        points.subList(1, points.size()),
-                        point -> point)
+                        "Difference from " + labels.values(base.point().values()) + ", with the same seeds",
+                        points.subList(1, points.size()))
                 .leading(paths().size())
                 .numbers(
                         "pairs",
                         "pairs",
                         point -> StrictMath.min(base.runs().size(), point.runs().size()));
-        shown.forEach(metric -> table.with(
-                Column.numbers(metric, metric, unit(metric)),
+        shown.forEach(metric -> addMeans(
+                table,
+                metric,
                 point -> point.difference(metric, base)
-                        .map(pairs -> point.point()
-                                .meanDifference(metric, pairs, base.point())
-                                .estimate())));
+                        .map(pairs -> point.point().meanDifference(metric, pairs, base.point()))));
         return table.build();
     }
 
@@ -405,7 +426,7 @@ public final class SweepReport {
     }
 
     private Statistic statistic(Point at, String metric, Summary summary) {
-        Optional<Interval> interval = at.point().mean(metric, summary).interval();
+        Optional<Interval> interval = at.mean(metric).flatMap(MeanInterval::interval);
         return new Statistic(
                 at,
                 metric,
@@ -457,94 +478,5 @@ public final class SweepReport {
                                                 Map.Entry::getKey,
                                                 each -> new Value.Quantity(each.getValue(), 3, unit(each.getKey()))))))
                 .deferred();
-    }
-
-    // ---- charts
-
-    private List<Section> charts() {
-        Optional<String> along =
-                paths().stream().filter(path -> isQuantity(path)).findFirst();
-        List<Section> charts = new ArrayList<>();
-        for (String metric : shown) {
-            if (along.isPresent()) {
-                charts.add(against(along.get(), metric));
-            } else if (result.runs().stream().anyMatch(runs -> runs.size() > 2)) {
-                charts.add(distribution(metric));
-            }
-        }
-        return charts;
-    }
-
-    /** Whether a path has at least two distinct values, all numbers of the same unit. */
-    private boolean isQuantity(String path) {
-        return points.stream().map(point -> unitOf(point, path)).distinct().count() == 1
-                && unitOf(points.get(0), path).isPresent()
-                && points.stream()
-                                .mapToDouble(point -> point.at(path))
-                                .distinct()
-                                .count()
-                        > 1;
-    }
-
-    private static Optional<String> unitOf(Point point, String path) {
-        Matcher quantity =
-                QUANTITY.matcher(String.valueOf(point.point().values().get(path)));
-        return quantity.matches() ? Optional.of(quantity.group(2)) : Optional.empty();
-    }
-
-    /** The mean of a metric with its confidence interval against one path; one line for each combination of the others. */
-    private Chart against(String path, String metric) {
-        ImmutableListMultimap<String, Point> lines = Multimaps.index(
-                points,
-                point -> Joiner.on(", ")
-                        .withKeyValueSeparator("=")
-                        .join(Maps.filterKeys(point.point().values(), key -> !key.equals(path))));
-        String unit = unitOf(points.get(0), path).orElse("");
-        String label = unit.isEmpty() ? path : path + " [" + unit + "]";
-        Chart.Builder chart = Chart.titled(metric, heading(metric), Axis.linear(label), Axis.linear(heading(metric)));
-        lines.asMap().entrySet().stream().limit(LINES_MAX).forEach(line -> {
-            List<Point> along = line.getValue().stream()
-                    .filter(point -> point.values().containsKey(metric))
-                    .sorted(Comparator.comparingDouble(point -> point.at(path)))
-                    .toList();
-            List<MeanInterval> y = along.stream()
-                    .map(point -> point.mean(metric).orElseThrow())
-                    .toList();
-            chart.with(Series.estimates(
-                    line.getKey().isEmpty() ? "mean and 95 % interval" : line.getKey(),
-                    along.stream().mapToDouble(point -> point.at(path)).toArray(),
-                    y.stream().mapToDouble(MeanInterval::mean).toArray(),
-                    y.stream()
-                            .mapToDouble(
-                                    each -> each.interval().map(Interval::low).orElse(each.mean()))
-                            .toArray(),
-                    y.stream()
-                            .mapToDouble(
-                                    each -> each.interval().map(Interval::high).orElse(each.mean()))
-                            .toArray()));
-        });
-        int all = lines.keySet().size();
-        return chart.caption("Means of " + heading(metric) + " with 95 % intervals."
-                        + (all > LINES_MAX ? " The first " + LINES_MAX + " of " + all + " lines." : ""))
-                .build();
-    }
-
-    /** The empirical distribution function of a metric over the runs. */
-    private Chart distribution(String metric) {
-        Chart.Builder chart = Chart.titled(
-                metric,
-                heading(metric),
-                Axis.linear(heading(metric)),
-                Axis.linear("share of runs").holding(0, 1));
-        for (Point point : Iterables.limit(points, LINES_MAX)) {
-            double[] sorted = Arrays.stream(point.values().getOrDefault(metric, new double[0]))
-                    .sorted()
-                    .toArray();
-            double[] shares = new double[sorted.length];
-            Arrays.setAll(shares, i -> (i + 1.0) / sorted.length);
-            String label = point.point().label();
-            chart.with(Series.steps(label.isEmpty() ? "all runs" : label, sorted, shares));
-        }
-        return chart.caption("The share of runs with at most that value.").build();
     }
 }

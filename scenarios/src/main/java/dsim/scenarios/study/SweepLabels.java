@@ -1,0 +1,44 @@
+package dsim.scenarios.study;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Names the varied values and the metrics of a sweep in words, for axes and columns. JSON and CSV keep the keys. */
+final class SweepLabels {
+
+    private static final Pattern OF_GROUP = Pattern.compile("nodes\\.([^.]+)\\.(.+)");
+
+    private final boolean hasOneGroup;
+
+    SweepLabels(SweepPlan plan) {
+        this.hasOneGroup = plan.points().get(0).scenario().groups().size() == 1;
+    }
+
+    /** Such as "election messages" for {@code election.messages}. */
+    static String metric(String name) {
+        return name.replace('.', ' ');
+    }
+
+    /** Such as "number of nodes" for {@code nodes.p.count}. The group is named only if there are several. */
+    String path(String path) {
+        Matcher setting = OF_GROUP.matcher(path);
+        if (!setting.matches()) {
+            return path.equals("stop.at") ? "length of the run" : path.replace('.', ' ');
+        }
+        String words = switch (setting.group(2)) {
+            case "count" -> "number of nodes";
+            case "run" -> "algorithm";
+            default -> setting.group(2).replaceFirst("^params\\.", "").replace('.', ' ');
+        };
+        return hasOneGroup ? words : words + " in " + setting.group(1);
+    }
+
+    /** Such as "number of nodes = 4, network loss = 1%". */
+    String values(Map<String, String> byPath) {
+        return byPath.entrySet().stream()
+                .map(value -> path(value.getKey()) + " = " + value.getValue())
+                .collect(Collectors.joining(", "));
+    }
+}
