@@ -19,6 +19,9 @@ public record ElectionCost(ImmutableMap<String, Count> kinds) {
 
     public static final String COORDINATOR = "COORDINATOR";
 
+    /** Acknowledgements, which the textbooks do not count. They are a part of the metric, but not of its total. */
+    public static final String ACK = "ACK";
+
     /**
      * The messages of one kind.
      *

@@ -68,7 +68,7 @@ public final class ElectionDescription {
                         (run, shared) -> ElectionChecks.hasLeader(shared.of(LEADERSHIP)),
                         Trait.GIVES_WAY)
                 .appearances(run -> new ElectionAppearances())
-                .report("elections", run -> new ElectionTable(counted))
+                .report("elections", run -> new ElectionTable(counted, others))
                 .metric(
                         "election.messages",
                         Unit.COUNT,

@@ -27,6 +27,8 @@ final class ElectionTable implements ReportObserver {
     private final ElectionHistory history;
     private final ImmutableSet<String> kinds;
     private final ElectionVerbs verbs = new ElectionVerbs();
+    private final ImmutableMap<Class<?>, String> others;
+    private long acks;
 
     /** Whether users' programs take part. Their messages and their own elections are not in the history. */
     private boolean hasPrograms;
@@ -35,8 +37,10 @@ final class ElectionTable implements ReportObserver {
      * Observes a run from its beginning.
      *
      * @param counted the messages of an election, each with the word under which it is counted
+     * @param others the messages that are not in the total, with their words
      */
-    ElectionTable(ImmutableMap<Class<?>, String> counted) {
+    ElectionTable(ImmutableMap<Class<?>, String> counted, ImmutableMap<Class<?>, String> others) {
+        this.others = others;
         this.history = new ElectionHistory(counted);
         this.kinds = ImmutableSet.copyOf(counted.values());
     }
@@ -44,6 +48,10 @@ final class ElectionTable implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         history.on(event);
+        if (event.kind() == TraceEvent.Kind.SEND
+                && ElectionCost.ACK.equals(others.get(event.subject().getClass()))) {
+            acks++;
+        }
         hasPrograms |= event.kind() == TraceEvent.Kind.SEND
                 && event.subject() instanceof Payload message
                 && verbs.kindOf(event, message).isPresent();
@@ -59,6 +67,7 @@ final class ElectionTable implements ReportObserver {
                                 .map(clause -> "At the end, " + clause + ".")
                                 .orElse(""),
                         cost(),
+                        costWithAcks(),
                         hasPrograms ? "" : causes()),
                 new Table(
                         "elections",
@@ -99,6 +108,16 @@ final class ElectionTable implements ReportObserver {
                         + " each"
                 : costs.stream().map(Numbers::grouped).collect(Collectors.joining(" + "));
         return Numbers.grouped(costs.size()) + " elections cost " + sum + " (" + each + ").";
+    }
+
+    private String costWithAcks() {
+        long counted = history.elections().stream()
+                .mapToLong(election -> election.messages.size())
+                .sum();
+        return acks == 0 || counted == 0
+                ? ""
+                : "As in the textbooks, this leaves out " + Numbers.counted(acks, "acknowledgement")
+                        + ". With them, the cost is " + Numbers.counted(counted + acks, "message") + ".";
     }
 
     /** Explains why there were many elections, or else why they were expensive. */

@@ -16,12 +16,17 @@ final class ElectionVerbs {
 
     /** The kind of the message that an event sends; empty if it is no part of an election. */
     Optional<String> kindOf(TraceEvent send, Payload message) {
-        return switch (Ascii.toUpperCase(message.type()).replaceFirst("^(GET|PUT)_", "")) {
+        return kindOfType(message.type())
+                .filter(kind -> !kind.equals(ElectionCost.OK) || unanswered.remove(send.node()));
+    }
+
+    /** The kind that a type of message usually stands for; empty if the word is unknown. */
+    static Optional<String> kindOfType(String type) {
+        return switch (Ascii.toUpperCase(type).replaceFirst("^(GET|PUT)_", "")) {
             case "ELECTION", "ELECT" -> Optional.of(ElectionCost.ELECTION);
             case "COORDINATOR", "COORDINATE", "I_AM_LEADER", "LEADER", "VICTORY", "ELECTED", "ANNOUNCE" ->
                 Optional.of(ElectionCost.COORDINATOR);
-            case "OK", "OKAY", "GOT_IT", "ANSWER" ->
-                unanswered.remove(send.node()) ? Optional.of(ElectionCost.OK) : Optional.empty();
+            case "OK", "OKAY", "GOT_IT", "ANSWER" -> Optional.of(ElectionCost.OK);
             default -> Optional.empty();
         };
     }

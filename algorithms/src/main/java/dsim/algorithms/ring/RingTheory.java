@@ -56,7 +56,9 @@ public final class RingTheory {
     private static final int ALL_NOTICE_MAX = 256;
 
     static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
-            Comparison.of(Start.ONE, 1, ONE_CRASHED, CRASHED).withWorstByLiveNodes("2m + 1"),
+            Comparison.of(Start.ONE, 1, ONE_CRASHED, CRASHED)
+                    .withWorstByLiveNodes("2m + 1")
+                    .withAcks("4m + 1"),
             Comparison.of(
                             Start.ALL,
                             1,
@@ -64,7 +66,8 @@ public final class RingTheory {
                                     ALL_NOTICE.formula(),
                                     n -> elections(n - 1, n - 1, 1).total().all()),
                             ALL_NOTICE)
-                    .withWorstByLiveNodes("m(2m + 1)"));
+                    .withWorstByLiveNodes("m(2m + 1)")
+                    .withAcks("m(4m + 1)"));
 
     private RingTheory() {}
 

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.algorithm.MetricDefinition;
+import dsim.algorithms.election.UncountedMessages;
 import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Answer;
@@ -37,6 +38,7 @@ import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs a simulation that has programs. The simulator for browsers leaves it out. */
 final class ProgramRun implements TraceSink {
@@ -47,6 +49,7 @@ final class ProgramRun implements TraceSink {
     private final LocalTraffic traffic = new LocalTraffic();
     private final List<Duty> duties = new ArrayList<>();
     private final LastLines lastLines = new LastLines();
+    private final UncountedMessages uncounted = new UncountedMessages();
     private final LostData lostData = new LostData();
     private boolean hasRaised;
 
@@ -74,6 +77,7 @@ final class ProgramRun implements TraceSink {
                     .forEach(plan::program);
             Simulation simulation = plan.sink(run)
                     .sink(run.traffic)
+                    .sink(run.uncounted)
                     .sink(run.lastLines)
                     .sink(programs.traffic())
                     .build();
@@ -152,6 +156,13 @@ final class ProgramRun implements TraceSink {
         }
         ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
         warnings.addAll(gaps.warnings(result.scenario().claims(), verdicts));
+        uncounted.advice().ifPresent(advice -> {
+            if (asksForElectionMessages(result.scenario()) || uncounted.hasElection() && uncounted.seemsIncomplete()) {
+                warnings.add(advice);
+            } else if (uncounted.hasElection()) {
+                sections.add(new Paragraphs("", "Messages that were not counted", ImmutableList.of(advice)));
+            }
+        });
         traffic.warning(result.scenario()).ifPresent(warnings::add);
         Warnings.untested(verdicts).stream()
                 .filter(warning -> !result.warnings().contains(warning))
@@ -170,6 +181,14 @@ final class ProgramRun implements TraceSink {
                 result.theory(),
                 warnings.addAll(result.warnings()).build(),
                 result.thrown());
+    }
+
+    private static boolean asksForElectionMessages(Scenario scenario) {
+        Stream<MetricDefinition> bounded = scenario.claims().stream()
+                .flatMap(claim ->
+                        claim instanceof ExpectationSpec.AtEnd bound ? Stream.of(bound.measure()) : Stream.empty());
+        return Stream.concat(scenario.measures().stream(), bounded)
+                .anyMatch(metric -> metric.name().startsWith("election.messages"));
     }
 
     /** The verdicts of the run, including the checkers' verdicts. These judge only a run that has reached its end. */

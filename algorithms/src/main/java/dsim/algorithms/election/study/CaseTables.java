@@ -1,5 +1,6 @@
 package dsim.algorithms.election.study;
 
+import com.google.common.primitives.Doubles;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.algorithms.election.study.MeasuredCase.Size;
 import dsim.document.Axis;
@@ -9,14 +10,19 @@ import dsim.document.Series;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Growth;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** The tables and charts of algorithms in one situation. */
 final class CaseTables {
+
+    private static final String LINES_AND_MARKS =
+            "Lines are the formulas, and marks are measured. Acknowledgements are not counted.";
 
     private record Line(MeasuredCase of, Size size) {
 
@@ -94,19 +100,52 @@ final class CaseTables {
             List<MeasuredCase> cases,
             Function<MeasuredCase, ClosedForm> form,
             Function<Size, OptionalDouble> measured) {
-        Chart.Builder chart = Chart.titled(key, title, Axis.log("nodes n"), Axis.log("messages"));
+        Chart.Builder chart = Chart.titled(key, title, Axis.log("number of nodes n"), Axis.log("election messages"));
         for (MeasuredCase each : cases) {
             double[] n = numbers(each.sizes(), Size::n);
             chart.with(Series.line(
-                    each.algorithm() + ": " + form.apply(each).formula(),
-                    n,
-                    numbers(each.sizes(), size -> form.apply(each).messages().applyAsDouble(size.n()))));
+                            each.algorithm() + ": " + form.apply(each).formula(),
+                            n,
+                            numbers(
+                                    each.sizes(),
+                                    size -> form.apply(each).messages().applyAsDouble(size.n())))
+                    .withColour(cases.indexOf(each)));
             chart.with(Series.points(
-                    each.algorithm() + ", measured",
-                    n,
-                    numbers(each.sizes(), size -> measured.apply(size).orElse(Double.NaN))));
+                            each.algorithm() + ", measured",
+                            n,
+                            numbers(each.sizes(), size -> measured.apply(size).orElse(Double.NaN)))
+                    .withColour(cases.indexOf(each)));
         }
-        return chart.caption("Lines are the closed forms, marks are measured.").build();
+        return chart.caption(LINES_AND_MARKS + " A crashed leader is one of the n nodes.")
+                .build();
+    }
+
+    /** The worst cases of compared algorithms against the number of live nodes. */
+    static Chart chartByLiveNodes(String title, List<MeasuredCase> cases, Collection<Integer> sizes) {
+        Chart.Builder chart =
+                Chart.titled("", title, Axis.log("number of live nodes m"), Axis.log("election messages"));
+        double[] m = Doubles.toArray(sizes);
+        for (MeasuredCase each : cases) {
+            int colour = cases.indexOf(each);
+            String formula = each.comparison().orElseThrow().worstByLiveNodes();
+            double[] theory = sizes.stream()
+                    .mapToInt(each::nodes)
+                    .mapToDouble(each.worst().messages())
+                    .toArray();
+            double[] measured = sizes.stream()
+                    .mapToDouble(live -> each.measuredWorst(live).orElse(Double.NaN))
+                    .toArray();
+            chart.with(Series.line(each.algorithm() + ": " + formula, m, theory).withColour(colour))
+                    .with(Series.points(each.algorithm() + ", measured", m, measured)
+                            .withColour(colour));
+        }
+        String withAcks = cases.stream()
+                .flatMap(each -> each
+                        .formulaWithAcks()
+                        .map(formula -> " With them, " + each.algorithm() + " costs " + formula.replace(' ', '\u00a0') + ".")
+                        .stream())
+                .collect(Collectors.joining());
+        return chart.caption(LINES_AND_MARKS + withAcks).build();
     }
 
     private static double[] numbers(List<Size> sizes, ToDoubleFunction<Size> number) {

@@ -11,6 +11,7 @@ import dsim.algorithms.election.study.ElectionTrial.Situation;
  * @param variable what the number of messages depends on besides n
  * @param trials the situations of the algorithm's elections that belong to this case
  * @param worstByLiveNodes the formula of the worst case in terms of m, the number of live nodes
+ * @param worstWithAcks the same formula with the acknowledgements included; empty if the algorithm sends none
  */
 public record Comparison(
         Start start,
@@ -20,7 +21,21 @@ public record Comparison(
         ClosedForm mean,
         ClosedForm worst,
         ImmutableSet<Situation> trials,
-        String worstByLiveNodes) {
+        String worstByLiveNodes,
+        String worstWithAcks) {
+
+    /** A case without acknowledgements. */
+    public Comparison(
+            Start start,
+            int dead,
+            String variable,
+            ClosedForm best,
+            ClosedForm mean,
+            ClosedForm worst,
+            ImmutableSet<Situation> trials,
+            String worstByLiveNodes) {
+        this(start, dead, variable, best, mean, worst, trials, worstByLiveNodes, "");
+    }
 
     /** A case whose formula for m live nodes follows from {@code worst} by substitution. */
     public Comparison(
@@ -65,6 +80,11 @@ public record Comparison(
 
     /** Returns this case with a simpler way to write its worst case for m live nodes, such as {@code m² + m}. */
     public Comparison withWorstByLiveNodes(String formula) {
-        return new Comparison(start, dead, variable, best, mean, worst, trials, formula);
+        return new Comparison(start, dead, variable, best, mean, worst, trials, formula, worstWithAcks);
+    }
+
+    /** Returns this case with its worst case for m live nodes if acknowledgements count too, such as {@code 4m + 1}. */
+    public Comparison withAcks(String formula) {
+        return new Comparison(start, dead, variable, best, mean, worst, trials, worstByLiveNodes, formula);
     }
 }

@@ -3,7 +3,6 @@ package dsim.algorithms.election.study;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import dsim.algorithms.election.study.ClosedForms.ClosedForm;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Numbers;
@@ -13,8 +12,10 @@ import dsim.document.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -29,13 +30,19 @@ final class ElectionAnswer {
     private final ImmutableList.Builder<Section> tables = ImmutableList.builder();
     private final Table.Builder ranking = Table.titled(
             "worstByLiveNodes",
-            "Messages in the worst case, at equal numbers of live nodes",
+            "",
             Column.words("situation", "situation"),
             Column.words("algorithm", "algorithm"),
             Column.numbers("live", "live", ""),
-            Column.numbers("messages", "messages", ""));
+            Column.numbers("messages", "messages", ""),
+            Column.numbers("withAcks", "with ACKs", ""));
+    private final ImmutableList.Builder<Section> comparisons = ImmutableList.builder();
+    private final Set<String> acknowledging = new LinkedHashSet<>();
     private final Set<String> afterCrash = new LinkedHashSet<>();
     private final List<String> conclusions = new ArrayList<>();
+
+    /** A row of a table, with the measured messages by the number of live nodes. */
+    private record Line(String algorithm, String formula, IntFunction<Optional<Double>> messages) {}
 
     /**
      * Begins an answer.
@@ -49,57 +56,80 @@ final class ElectionAnswer {
 
     /** Adds the table of the algorithms that are compared with no other. */
     void show(String situation, List<MeasuredCase> cases) {
-        addTable(situation + ": messages in the worst case, with n nodes", "n", cases);
+        tables.add(table(situation + ": messages in the worst case, with n nodes", "n", cases));
     }
 
-    private void addTable(String title, String variable, List<MeasuredCase> cases) {
-        Table.Columns<MeasuredCase> table = Table.of("", title, cases)
-                .words("", "algorithm", MeasuredCase::algorithm)
-                .words(
-                        "",
-                        "formula",
-                        each -> each.comparison()
-                                .map(Comparison::worstByLiveNodes)
-                                .orElse(each.worst().formula()));
+    private Table table(String title, String variable, List<MeasuredCase> cases) {
+        List<Line> lines = new ArrayList<>();
+        for (MeasuredCase each : cases) {
+            String formula = each.comparison()
+                    .map(Comparison::worstByLiveNodes)
+                    .orElse(each.worst().formula());
+            lines.add(new Line(each.algorithm(), formula, each::measuredWorst));
+            each.formulaWithAcks()
+                    .ifPresent(withAcks ->
+                            lines.add(new Line(each.algorithm() + " + ACKs", withAcks, each::measuredWorstWithAcks)));
+        }
+        Table.Columns<Line> table = Table.of("", title, lines)
+                .words("", "algorithm", Line::algorithm)
+                .words("", "formula", Line::formula);
         for (int live : sizes) {
             table.numbers(
                     "",
                     (live == sizes.first() ? variable + "\u00a0=\u00a0" : "") + Numbers.grouped(live),
-                    each -> each.measuredWorst(live).map(messages -> Value.of(messages, 0)));
+                    line -> line.messages.apply(live).map(messages -> Value.of(messages, 0)));
         }
-        tables.add(table.build());
+        return table.build();
     }
 
     /** Adds the table of a situation, and the cheapest algorithm in it. */
     void compare(String situation, List<MeasuredCase> cases) {
-        addTable(situation + ": messages counted in the worst case, with m live nodes", "m", cases);
+        Table table = table(situation + ": messages counted in the worst case, with m live nodes", "m", cases);
+        tables.add(table);
+        comparisons.add(table, CaseTables.chartByLiveNodes(situation + ": messages in the worst case", cases, sizes));
         for (MeasuredCase each : cases) {
+            each.formulaWithAcks().ifPresent(any -> acknowledging.add(each.algorithm()));
             sizes.forEach(live -> each.measuredWorst(live)
-                    .ifPresent(messages -> ranking.row(situation, each.algorithm(), live, Value.of(messages, 0))));
+                    .ifPresent(messages -> ranking.row(
+                            situation,
+                            each.algorithm(),
+                            live,
+                            Value.of(messages, 0),
+                            Value.of(each.measuredWorstWithAcks(live).orElseThrow(), 0))));
             if (each.comparison().orElseThrow().dead() > 0) {
                 afterCrash.add(each.algorithm());
             }
         }
         if (cases.size() > 1 && isExact) {
-            String mean = cheapest(cases, MeasuredCase::mean);
-            String worst = cheapest(cases, MeasuredCase::worst);
+            String mean = cheapest(cases, (each, live) -> each.mean().messages().applyAsDouble(each.nodes(live)));
+            String worst = cheapest(cases, ElectionAnswer::worst);
+            // An election that was too large to simulate costs at least what its formula says.
+            String withAcks = cheapest(
+                    cases, (each, live) -> each.measuredWorstWithAcks(live).orElse(worst(each, live)));
             conclusions.add("If " + Ascii.toLowerCase(situation) + ", the cheapest election "
                     + (worst.equals(mean)
                             ? "is " + worst + ", both in the worst case and on average."
-                            : "in the worst case is " + worst + ". On average, it is " + mean + "."));
+                            : "in the worst case is " + worst + ". On average, it is " + mean + ".")
+                    + (withAcks.equals(worst)
+                            ? ""
+                            : " If acknowledgements count, " + withAcks + " wins the worst case."));
         }
     }
 
+    private static double worst(MeasuredCase algorithm, int live) {
+        return algorithm.worst().messages().applyAsDouble(algorithm.nodes(live));
+    }
+
     /** Names the cheapest algorithm: {@code ring}, or {@code Bully with 4 live nodes, then ring with 8 to 64 live nodes}. */
-    private String cheapest(List<MeasuredCase> cases, Function<MeasuredCase, ClosedForm> form) {
+    private String cheapest(List<MeasuredCase> cases, ToDoubleBiFunction<MeasuredCase, Integer> messages) {
         List<String> parts = new ArrayList<>();
         int from = sizes.first();
         for (int n : sizes) {
             Integer next = sizes.higher(n);
-            String winner = cheapest(cases, form, n);
+            String winner = cheapest(cases, messages, n);
             if (next == null && parts.isEmpty()) {
                 return winner;
-            } else if (next == null || !winner.equals(cheapest(cases, form, next))) {
+            } else if (next == null || !winner.equals(cheapest(cases, messages, next))) {
                 parts.add(winner + " with " + (from == n ? "" : Numbers.grouped(from) + " to ") + Numbers.grouped(n)
                         + " live nodes");
                 from = next == null ? n : next;
@@ -108,9 +138,9 @@ final class ElectionAnswer {
         return String.join(", then ", parts);
     }
 
-    private static String cheapest(List<MeasuredCase> cases, Function<MeasuredCase, ClosedForm> form, int n) {
-        ToDoubleFunction<MeasuredCase> cost =
-                each -> form.apply(each).messages().applyAsDouble(each.nodes(n));
+    private static String cheapest(
+            List<MeasuredCase> cases, ToDoubleBiFunction<MeasuredCase, Integer> messages, int n) {
+        ToDoubleFunction<MeasuredCase> cost = each -> messages.applyAsDouble(each, n);
         double least = cases.stream().mapToDouble(cost).min().orElseThrow();
         return cases.stream()
                 .filter(each -> cost.applyAsDouble(each) == least)
@@ -118,7 +148,12 @@ final class ElectionAnswer {
                 .collect(Collectors.joining(" or "));
     }
 
-    /** The numbers of the short tables, for the whole report and for JSON. */
+    /** The tables of the short answer with their charts, so that the whole report begins with the same figures. */
+    ImmutableList<Section> comparisons() {
+        return comparisons.build();
+    }
+
+    /** The numbers of the short tables, for JSON. */
     Table ranking() {
         return ranking.build();
     }
@@ -126,6 +161,10 @@ final class ElectionAnswer {
     Answer build() {
         ImmutableList.Builder<String> sentences =
                 ImmutableList.<String>builder().addAll(conclusions);
+        if (!acknowledging.isEmpty()) {
+            sentences.add("As in the textbooks, the acknowledgements (ACKs) of " + String.join(" and ", acknowledging)
+                    + " are not counted.");
+        }
         if (!afterCrash.isEmpty()) {
             sentences.add("For " + String.join(" and ", afterCrash) + ", messages to the crashed leader count too.");
         }

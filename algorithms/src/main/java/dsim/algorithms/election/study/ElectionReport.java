@@ -43,13 +43,15 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
      *
      * @param comparisons the comparisons of the row's algorithm
      * @param areAllStarters whether each node was the starter once
+     * @param acks the number of acknowledgements, which {@code measured} leaves out
      */
     record Row(
             ClosedForms algorithm,
             ImmutableList<Comparison> comparisons,
             boolean areAllStarters,
             ElectionTrial trial,
-            ElectionCost measured) {
+            ElectionCost measured,
+            double acks) {
 
         private double largestDifference() {
             return trial.difference(measured).values().stream()
@@ -166,8 +168,18 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
         ElectionAnswer answer =
                 new ElectionAnswer(rows.stream().map(row -> row.trial().n()).toList(), wrong.isEmpty());
         for (Start start : Start.values()) {
-            sections.addAll(of(start.key, start.title, compared(start, rows)));
             answer.compare(start.title, compared(start, all()));
+        }
+        sections.addAll(answer.comparisons());
+        sections.add(
+                new Paragraphs(
+                        "",
+                        "The best case and the mean, as the textbooks count nodes",
+                        ImmutableList.of(
+                                "Above, m counts only the live nodes. From here on, n counts all nodes, including a crashed leader."
+                                        + " So where the leader has crashed, m = 4 above is the same election as n = 5 below.")));
+        for (Start start : Start.values()) {
+            sections.addAll(of(start.key, start.title, compared(start, rows)));
         }
         ImmutableList<MeasuredCase> others = byAlgorithm(rows).stream()
                 .filter(ofOne -> ofOne.get(0).comparisons().isEmpty())
@@ -194,7 +206,8 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                 "Notes",
                 ImmutableList.of(
                         "Messages are counted when they are sent, those to crashed nodes included: ELECTION, OK and"
-                                + " COORDINATOR. No message is lost, latency is constant, nodes do not probe.",
+                                + " COORDINATOR. Acknowledgements (ACKs) count only where a row says so."
+                                + " No message is lost, latency is constant, nodes do not probe.",
                         "A measured mean needs an election by each starter: –, where only some were tried.",
                         "Growth: the measured worst case grows like n to this power.")));
         return new Document(

@@ -119,9 +119,23 @@ record MeasuredCase(
 
     /** The most messages that a simulated election needed with this number of live nodes; empty if there was none. */
     Optional<Double> measuredWorst(int live) {
-        return sizes.stream()
-                .filter(size -> size.n() == nodes(live))
-                .findFirst()
-                .map(Size::worst);
+        return withLive(live).map(Size::worst);
+    }
+
+    /** Like {@link #measuredWorst}, but acknowledgements count too. */
+    Optional<Double> measuredWorstWithAcks(int live) {
+        return withLive(live)
+                .flatMap(size -> size.rows().stream()
+                        .map(row -> row.total() + row.acks())
+                        .max(Double::compare));
+    }
+
+    /** The formula of the worst case with acknowledgements; empty if the algorithm sends none. */
+    Optional<String> formulaWithAcks() {
+        return comparison.map(Comparison::worstWithAcks).filter(formula -> !formula.isEmpty());
+    }
+
+    private Optional<Size> withLive(int live) {
+        return sizes.stream().filter(size -> size.n() == nodes(live)).findFirst();
     }
 }
