@@ -5,7 +5,6 @@
  * @param onTime called with the nanoseconds that are shown, and whether the reader has moved there
  */
 function createPlayer(parent, colours, onTime) {
-  const LEAD_IN = 5000; // milliseconds of playing before a failure
   const SENTENCE_STAYS = 4000; // milliseconds of playing
   const root = make('div', parent, {className: 'player', hidden: true});
   const canvas = make('canvas', root, {className: 'stage', onclick});
@@ -144,14 +143,15 @@ function createPlayer(parent, colours, onTime) {
     /** An element below the state of the selected node, for a page that knows more about it. */
     extras,
     play, pause,
-    /** Shows a run from an instant. Without one, a failed run begins shortly before its failure. */
+    /** Shows a run from an instant. Without one, a failed run stands still where it went wrong. */
     show(next, instant) {
       if (!next.scene.pace) return;
       load(next);
       const failure = run.marks.find(mark => mark.isFailure);
-      setInstant(instant ?? (failure ? pace.nanosAt(pace.millisAt(failure.at) - LEAD_IN) : 0));
+      setInstant(instant ?? (failure ? run.scene.onset ?? failure.at : 0));
       player.recolour();
-      if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
+      if (failure && instant === undefined) pause();
+      else if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
     },
     /** Stops at an instant. */
     seek(instant) {

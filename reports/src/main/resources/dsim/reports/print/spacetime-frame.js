@@ -109,7 +109,8 @@ function framePainter(view, pen, colour, {label}) {
   }
 
   function drawMarks(bottom) {
-    for (const mark of [...run.marks].sort((a, b) => b.isFailure - a.isFailure)) {
+    const onset = Number.isFinite(run.scene.onset) ? [{at: run.scene.onset, event: -1, isFailure: true, label: '✗ false from here on'}] : [];
+    for (const mark of [...onset, ...run.marks].sort((a, b) => b.isFailure - a.isFailure)) {
       const x = toX(placeOf(mark));
       if (x < left || x > width) continue;
       pen.strokeStyle = pen.fillStyle = mark.isFailure ? colour.bad : colour.series[2];

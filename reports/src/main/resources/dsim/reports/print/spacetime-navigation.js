@@ -34,10 +34,12 @@ function createNavigation(view, on) {
     select(-1);
   }
 
-  /** Shows the first failed check, or else the whole run if it fits. */
+  /** Shows where the condition of the first failed check became false, or else the whole run if it fits. */
   function openAtStart() {
     const failed = view.run.marks.find(mark => mark.isFailure), fault = view.run.spans.find(span => !span.node);
-    if (failed) {
+    if (Number.isFinite(view.run.scene.onset)) {
+      centre(view.run.scene.onset);
+    } else if (failed) {
       open(failed);
     } else if (end() <= widthOf(0)) {
       fit();

@@ -103,7 +103,7 @@ final class DiffCommand implements Callable<Integer> {
 
         static Side of(String letter, NamedRun run, List<String> changes) throws IOException {
             SpaceTimeRecorder diagram = run.isLive() ? SpaceTimeRecorder.live() : SpaceTimeRecorder.simulated();
-            NamedRun.Execution execution = run.run(diagram);
+            NamedRun.Execution execution = run.prepareAndRun(diagram::among, diagram);
             RunResult result = execution.result();
             return new Side(
                     letter + ": " + result.scenario().name() + ", seed "

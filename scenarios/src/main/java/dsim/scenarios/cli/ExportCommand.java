@@ -188,6 +188,8 @@ final class ExportCommand implements Callable<Integer> {
         write(file, content);
         if (!isAnimation) {
             console.report("exported " + export.extent());
+        } else if (!recorder.unaddressedNote().isEmpty()) {
+            console.report(recorder.unaddressedNote());
         }
         return ExitCode.OK;
     }

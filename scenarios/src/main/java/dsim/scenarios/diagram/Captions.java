@@ -37,6 +37,12 @@ final class Captions {
                 RunReport.roleChanges(result); // they tell how an instant ends; its news may be outdated by then
         recorded.appearances.news.forEach(
                 (nanos, news) -> important.putIfAbsent(nanos, roles.getOrDefault(nanos, news)));
+        recorded.onset.of(result).ifPresent(nanos -> {
+            String event = important.getOrDefault(nanos, roles.getOrDefault(nanos, ""));
+            String words = (event.isEmpty() ? "" : event + "; ") + "the condition is now false until its check fails";
+            story.put(nanos, words);
+            important.put(nanos, words);
+        });
         all = new TreeMap<>(important);
         roles.forEach(all::putIfAbsent);
     }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -42,10 +43,12 @@ final class Scene {
 
     final Pace pace;
     private final SpaceTimeRecorder recorded;
+    private final Optional<Long> onsetNanos;
     private final NodeNames names;
 
     Scene(SpaceTimeRecorder recorded, RunResult result, NodeNames names) {
         this.recorded = recorded;
+        this.onsetNanos = recorded.onset.of(result);
         this.names = names;
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
@@ -158,6 +161,7 @@ final class Scene {
                 .put("captions", json(captions.all))
                 .put("story", json(captions.listed()))
                 .put("stops", ImmutableList.copyOf(captions.important.keySet()))
+                .put("onset", onsetNanos)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
                 .put("narration", json(recorded.narration))
                 .put("cuts", cuts.stream().map(this::json).toList())

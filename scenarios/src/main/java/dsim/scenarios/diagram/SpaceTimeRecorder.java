@@ -6,7 +6,9 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Range;
 import dsim.actor.Address;
+import dsim.check.Verdict;
 import dsim.codec.Schema;
+import dsim.document.Numbers;
 import dsim.document.SpaceTime;
 import dsim.random.Mix;
 import dsim.scenarios.model.Scenario;
@@ -22,9 +24,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -73,6 +77,13 @@ public final class SpaceTimeRecorder implements TraceSink {
     final Map<Long, String> narration = new TreeMap<>();
 
     final AppearanceRecorder appearances = new AppearanceRecorder();
+    final FailureOnset onset = new FailureOnset();
+
+    /** The number of messages that were left out because no node has their address. */
+    private long unaddressed;
+
+    /** The nodes of a simulated scenario; empty if messages to any address are recorded. */
+    private final Set<String> ownNodes = new HashSet<>();
 
     private Optional<Narrator> narrator = Optional.empty();
     final EventFilter filter;
@@ -130,7 +141,44 @@ public final class SpaceTimeRecorder implements TraceSink {
     public SpaceTimeRecorder narrating(Scenario scenario) {
         narrator = Optional.of(new Narrator(scenario));
         appearances.listenTo(scenario);
+        if (!isLive) {
+            onset.listenTo(scenario);
+        }
+        return among(scenario);
+    }
+
+    /** Leaves out simulated messages to addresses that no node of a scenario has, such as nodes that shrinking has removed. */
+    public SpaceTimeRecorder among(Scenario scenario) {
+        if (!isLive) {
+            scenario.groups().forEach(group -> group.addresses().forEach(node -> ownNodes.add(node.host())));
+        }
         return this;
+    }
+
+    /** A client is no node of the scenario, but it has a row once it has sent something. */
+    private boolean isUnaddressed(TraceEvent event) {
+        return (event.kind() == Kind.SEND || event.kind() == Kind.DROP)
+                && !ownNodes.isEmpty()
+                && !ownNodes.contains(event.peer().host())
+                && !nodes.containsKey(event.peer().host());
+    }
+
+    /** The instant that matters most: the onset of the first failure, that failure, or else the end of the run. */
+    long focus(RunResult result) {
+        return onset.of(result)
+                .orElseGet(() -> result.verdicts().stream()
+                        .filter(verdict -> !verdict.holds())
+                        .mapToLong(Verdict::atNanos)
+                        .min()
+                        .orElse(result.virtualNanos()));
+    }
+
+    /** Says how many messages to no node the pictures leave out; empty if there are none. */
+    public String unaddressedNote() {
+        return unaddressed == 0
+                ? ""
+                : "Not drawn: " + Numbers.counted(unaddressed, "message")
+                        + " to addresses that no node has, such as nodes that shrinking has removed.";
     }
 
     /** The number of recorded events. */
@@ -153,7 +201,7 @@ public final class SpaceTimeRecorder implements TraceSink {
         if (oneIn == 1) {
             return diagram(result);
         }
-        SpaceTimeRecorder closer = new SpaceTimeRecorder(filter, around(SpaceTimeSection.focus(result)), isLive);
+        SpaceTimeRecorder closer = new SpaceTimeRecorder(filter, around(focus(result)), isLive);
         again.accept(narrator.isPresent() ? closer.narrating(result.scenario()) : closer);
         return closer.diagram(result);
     }
@@ -194,6 +242,11 @@ public final class SpaceTimeRecorder implements TraceSink {
             narrator.get().sentence(event).ifPresent(sentence -> narration.put(event.timeNanos(), cut(sentence)));
         }
         appearances.on(event);
+        onset.on(event);
+        if (isUnaddressed(event)) {
+            unaddressed += event.kind() == Kind.SEND ? 1 : 0;
+            return;
+        }
         switch (event.kind()) {
             case SEND -> send(event);
             case DUPLICATE ->

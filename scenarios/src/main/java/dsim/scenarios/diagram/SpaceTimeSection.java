@@ -41,12 +41,12 @@ final class SpaceTimeSection {
     }
 
     SpaceTime section() {
-        boolean[] hasText = textsAround(recorded.firstFrom(focus(result)));
+        boolean[] hasText = textsAround(recorded.firstFrom(recorded.focus(result)));
         ImmutableList.Builder<String> texts = ImmutableList.builder();
         ImmutableMap<String, byte[]> events = events(hasText, texts);
         return new SpaceTime(
                 "Space-time diagram",
-                caption(),
+                (recorded.unaddressedNote() + " " + sampling()).strip(),
                 nodeNames.all,
                 Stream.of(Kind.values())
                         .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
@@ -62,15 +62,6 @@ final class SpaceTimeSection {
 
     Scene scene() {
         return new Scene(recorded, result, nodeNames);
-    }
-
-    /** When the first check failed, or else the end of the run. */
-    static long focus(RunResult result) {
-        return result.verdicts().stream()
-                .filter(verdict -> !verdict.holds())
-                .mapToLong(Verdict::atNanos)
-                .min()
-                .orElse(result.virtualNanos());
     }
 
     /** Chooses the texts that fit into the page, beginning at one event and going outwards. */
@@ -182,7 +173,7 @@ final class SpaceTimeSection {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    private String caption() {
+    private String sampling() {
         if (recorded.oneIn == 1) {
             return "";
         }

@@ -167,10 +167,13 @@ public final class RunReport {
 
     public Document document() {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
+        List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
+        boolean leadsWithRoles = status() == Status.FAIL;
+        all.addAll(leadsWithRoles ? roles : List.of());
         diagram.ifPresent(all::add);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
         result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
-        charts.stream().filter(Timeline.class::isInstance).forEach(all::add);
+        all.addAll(leadsWithRoles ? List.of() : roles);
         all.add(timeline(), faults());
         Stream.concat(result.sections().stream().filter(each -> !isTopology(each)), sections.stream())
                 .filter(each -> !(each instanceof Answer))

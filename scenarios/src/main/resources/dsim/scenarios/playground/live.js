@@ -123,7 +123,7 @@
     const {top} = area.getBoundingClientRect(), isChange = outcome !== '';
     listFaults(result);
     show(result, isOther);
-    if (isChange && scrollY > 0) scrollBy(0, area.getBoundingClientRect().top - top); // the report above the diagram has another height
+    if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, area.getBoundingClientRect().top - top); // the report above the diagram has another height
     await remember();
     return true;
   }

@@ -152,7 +152,7 @@ public final class PageSimulator {
     }
 
     private static String state(ParseResult parsed, int event) {
-        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated();
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().among(parsed.orThrow());
         ActorStates states = new ActorStates();
         ScenarioRun.of(
                 parsed.orThrow(),
