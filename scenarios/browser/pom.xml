@@ -17,6 +17,7 @@
 
   <properties>
     <teavm.version>0.16.0</teavm.version>
+    <selenium.version>4.38.0</selenium.version>
     <scenarios>${project.basedir}/..</scenarios>
   </properties>
 
@@ -49,6 +50,12 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <version>${selenium.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

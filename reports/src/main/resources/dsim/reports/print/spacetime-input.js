@@ -81,7 +81,7 @@ function listenToKeys(view, go, redraw, {root, canvas, search, keys}) {
       }
       return;
     }
-    if (event.target.matches('.player input, .player select')) return;
+    if (event.target.matches('input, textarea, select')) return;
     const isHere = root.contains(event.target) || event.target === document.body && root === document.querySelector('.spacetime');
     const isScroll = event.key === 'ArrowUp' || event.key === 'ArrowDown';
     if (isHere && Object.hasOwn(commands, event.key) && !(isScroll && event.target !== canvas)) {

@@ -24,7 +24,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +34,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,19 +158,12 @@ class BrowserIT {
     @ParameterizedTest
     @ValueSource(strings = {"chromium chromium-browser google-chrome chrome", "firefox firefox-esr"})
     void computesTheSameDigestsAsTheJvm(String names, @TempDir Path profile) throws Exception {
-        Optional<Path> browser = program(names);
+        Optional<Path> browser = Visitor.program(names);
         assumeTrue(browser.isPresent(), "no browser is installed of " + names);
 
         List<String> posted = run(browser.get(), profile);
 
         assertIterableEquals(EXPECTED, posted);
-    }
-
-    private static Optional<Path> program(String names) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-                .flatMap(directory -> Stream.of(names.split(" ")).map(name -> Path.of(directory, name)))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     /** The posted lines. */

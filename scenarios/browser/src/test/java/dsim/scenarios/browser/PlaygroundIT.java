@@ -1,0 +1,131 @@
+package dsim.scenarios.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** Uses every control that changes a run in the browser. */
+class PlaygroundIT extends WithVisitor {
+
+    private static final String FAULT = "[name=fault]";
+    private static final String DIGEST =
+            "[...document.querySelectorAll('dt')].find(each => each.textContent === 'digest').nextSibling.textContent";
+
+    @BeforeEach
+    void open() throws IOException, InterruptedException {
+        visitor.open("playground");
+        visitor.find("option[value=bully-leader-crash]").click();
+        visitor.sees("text('h1').startsWith('bully-leader-crash')");
+    }
+
+    private void seesInScenario(String words) {
+        visitor.sees("$('textarea').value.includes('" + words + "')");
+    }
+
+    @Test
+    void everyFieldTakesEveryCharacter() {
+        StringBuilder printable = new StringBuilder();
+        for (char each = '~'; each >= ' '; each--) {
+            printable.append(each);
+        }
+        visitor.find("summary").click();
+
+        for (String field : List.of(FAULT, "textarea", "[type=search]", "[name=seed]")) {
+            visitor.type(field, printable.toString());
+            visitor.press(Keys.LEFT, Keys.DELETE);
+
+            assertEquals(printable.toString().strip(), visitor.read("$('" + field + "').value"));
+        }
+    }
+
+    @Test
+    void aTypedFaultCanBeUndoneSavedSharedAndRemoved() throws IOException {
+        String original = visitor.read(DIGEST);
+
+        visitor.type(FAULT, "{at: 12s, crash: p6}");
+        visitor.changes(DIGEST, () -> visitor.click("Add fault"));
+        String changed = visitor.read(DIGEST);
+        visitor.changes("visible().from", () -> visitor.click("First difference"));
+        visitor.changes(DIGEST, () -> visitor.click("Undo"));
+        assertEquals(original, visitor.read(DIGEST));
+        visitor.changes(DIGEST, () -> visitor.click("Redo"));
+        assertTrue(Files.readString(visitor.save(visitor.button("Save scenario"), "yaml"))
+                .contains("crash: p6"));
+        assertTrue(Files.readString(visitor.save(visitor.find("figure [data-save=svg]"), "svg"))
+                .contains("p6"));
+        visitor.changes("text('.says')", () -> visitor.click("Copy link"));
+        visitor.find(FAULT).sendKeys(Keys.chord(Keys.CONTROL, "v"));
+        visitor.visit(visitor.read("$('" + FAULT + "').value"));
+        assertEquals(changed, visitor.read(DIGEST));
+        visitor.changes(DIGEST, () -> visitor.click("crash: p6"));
+        assertEquals(original, visitor.read(DIGEST));
+    }
+
+    @Test
+    void theSeedTheScenarioAndItsTextCanBeChanged() {
+        visitor.type("[name=seed]", "41" + Keys.ENTER);
+        visitor.sees("text('h1').includes('seed 41')");
+        visitor.click("Next seed");
+        visitor.sees("text('h1').includes('seed 42')");
+        visitor.find("option[value=ring-leader-crash]").click();
+        visitor.sees("text('h1').startsWith('ring-leader-crash')");
+
+        visitor.find("summary").click();
+        visitor.type("textarea", "stop: {at: 60s}\nnodes: {p: {run: bully, count: 3}}\nchaos: {to: 30s}");
+        visitor.find("details button").click();
+        visitor.sees("text('h1').includes('3 nodes')");
+        visitor.click("List random faults");
+        seesInScenario("faults:");
+
+        visitor.type("textarea", "stop: {at: 1000h}\nnodes: {p: {run: bully, count: 9}}");
+        visitor.find("textarea").sendKeys(Keys.chord(Keys.CONTROL, Keys.ENTER));
+        visitor.click("Stop");
+        visitor.sees("text('.says').includes('Stopped')");
+        visitor.changes(DIGEST, () -> visitor.click("Next seed"));
+    }
+
+    @Test
+    void clicksInThePlayerAddFaults() {
+        visitor.click("p7 crashes");
+        visitor.pointAt("nodes[0]").click().perform();
+        seesInScenario("crash: p1");
+
+        visitor.pointAt("nodes[1]")
+                .keyDown(Keys.SHIFT)
+                .click()
+                .keyUp(Keys.SHIFT)
+                .perform();
+        visitor.sees("text('.side').includes('Its variables') && !$('textarea').value.includes('crash: p2')");
+        visitor.click("Crash it now");
+        seesInScenario("crash: p2");
+        visitor.click("Next ›");
+        visitor.click("Restart it now");
+        seesInScenario("restart: p2");
+
+        String inFlight = "messages.find(each => each.point && !each.isLost && each.share > 0.3 && each.share < 0.7)";
+        visitor.type("[type=search]", "type:Election" + Keys.ENTER);
+        for (int step = 0; step < 50 && visitor.read("!drawn()." + inFlight).equals("true"); step++) {
+            visitor.press("j");
+        }
+        visitor.pointAt(inFlight).click().perform();
+        seesInScenario("lose:");
+    }
+
+    @Test
+    void theButtonsOfASelectedMessageAddFaults() {
+        visitor.type("[type=search]", "type:Election from:p1" + Keys.ENTER);
+
+        visitor.click("Delay it");
+        seesInScenario("delay:");
+        visitor.click("Lose this message");
+        seesInScenario("lose: p1->");
+        visitor.click("Crash p1 now");
+        seesInScenario("crash: p1");
+    }
+}

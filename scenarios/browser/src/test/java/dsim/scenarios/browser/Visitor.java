@@ -1,0 +1,225 @@
+package dsim.scenarios.browser;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.stream.Stream;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.interactions.WheelInput;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+
+/** Uses dsim's pages in Chromium with real keys and a real pointer. Scripts only read the page, and scroll it. */
+final class Visitor implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("browser.patience", 180));
+
+    private final ChromeDriver browser;
+    private final Path directory;
+    private final Path downloads;
+
+    /** Starts the browser, or skips the tests if its driver is not installed. Nothing is downloaded. */
+    Visitor(Path directory) throws IOException {
+        Optional<Path> driver = program("chromedriver");
+        assumeTrue(driver.isPresent(), "no chromedriver");
+        this.directory = directory;
+        this.downloads = Files.createDirectory(directory.resolve("downloads"));
+        ChromeOptions options = new ChromeOptions()
+                .addArguments(
+                        "--headless=new",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--disable-component-update",
+                        "--disable-background-networking",
+                        "--disable-smooth-scrolling",
+                        "--force-prefers-reduced-motion",
+                        "--host-resolver-rules=MAP * ~NOTFOUND")
+                .setExperimentalOption("prefs", Map.of("download.default_directory", downloads.toString()));
+        if ("root".equals(System.getProperty("user.name"))) {
+            options.addArguments("--no-sandbox");
+        }
+        this.browser = new ChromeDriver(
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(driver.get().toFile())
+                        .build(),
+                options);
+    }
+
+    /** The first program on the PATH that has one of some names, which are separated by spaces. */
+    static Optional<Path> program(String names) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .flatMap(folder -> Stream.of(names.split(" ")).map(name -> Path.of(folder, name)))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** Opens the page that a command of dsim writes. Each command runs only once. */
+    void open(String command) throws IOException, InterruptedException {
+        Path page = directory.resolve(command.replaceAll("\\W+", "-") + ".html");
+        if (!Files.exists(page)) {
+            List<String> words = new ArrayList<>(List.of(command.split(" ")));
+            words.add(0, Path.of("target/dsim").toAbsolutePath().toString());
+            words.addAll(List.of("--html", page.toString()));
+            Path output = directory.resolve("output.txt");
+            new ProcessBuilder(words)
+                    .directory(directory.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start()
+                    .waitFor();
+            assertTrue(Files.exists(page), Files.readString(output));
+        }
+        resize(1280);
+        visit(page.toUri().toString());
+    }
+
+    void visit(String address) {
+        browser.get("about:blank");
+        browser.get(address);
+        sees("!document.querySelector('.plot canvas:not([aria-label]), .live input:disabled')");
+    }
+
+    void resize(int width) {
+        browser.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    /** The value of an expression as a string. It may call {@code $} and {@code text} with a selector, {@code drawn} and {@code visible}. */
+    String read(String expression) {
+        return String.valueOf(browser.executeScript("""
+            const $ = selector => document.querySelector(selector), text = selector => $(selector)?.textContent ?? '';
+            const drawn = () => diagrams[0].player.drawn(), visible = () => diagrams[0].visible();
+            return String(""" + expression + ")"));
+    }
+
+    double number(String expression) {
+        return Double.parseDouble(read(expression));
+    }
+
+    /** Waits until an expression is true, and fails if it stays false. */
+    void sees(String expression) {
+        await(expression, () -> read(expression).equals("true"));
+    }
+
+    /** Does something, and waits until it has changed the value of an expression. */
+    void changes(String expression, Runnable action) {
+        String before = read(expression);
+        action.run();
+        await("a change of " + expression, () -> !read(expression).equals(before));
+    }
+
+    private static void await(String what, BooleanSupplier hasHappened) {
+        long start = System.nanoTime();
+        while (!hasHappened.getAsBoolean()) {
+            assertTrue(System.nanoTime() - start < PATIENCE.toNanos(), "waited in vain for " + what);
+            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(20));
+        }
+    }
+
+    WebElement find(String selector) {
+        return first(By.cssSelector(selector));
+    }
+
+    List<WebElement> all(String selector) {
+        return browser.findElements(By.cssSelector(selector));
+    }
+
+    /** The first button whose label contains some words. */
+    WebElement button(String words) {
+        return first(By.xpath("//button[not(@hidden or @disabled) and contains(., '" + words + "')]"));
+    }
+
+    private WebElement first(By query) {
+        await(query.toString(), () -> !browser.findElements(query).isEmpty());
+        return browser.findElement(query);
+    }
+
+    void click(String words) {
+        button(words).click();
+    }
+
+    /** Presses keys, wherever the focus is. */
+    void press(CharSequence... keys) {
+        new Actions(browser).sendKeys(keys).perform();
+    }
+
+    /** Replaces the content of a field by typing. */
+    void type(String selector, String text) {
+        find(selector).click();
+        find(selector).sendKeys(Keys.chord(Keys.CONTROL, "a"));
+        press(text);
+    }
+
+    /** Begins a gesture at a place in an element, in pixels from its top left corner. */
+    Actions pointAt(String selector, double x, double y) {
+        read("$('" + selector + "').scrollIntoView({block: 'center'})");
+        String box = "$('" + selector + "').getBoundingClientRect()";
+        return new Actions(browser, Duration.ZERO).moveToLocation((int) Math.round(number(box + ".left") + x), (int)
+                Math.round(number(box + ".top") + y));
+    }
+
+    /** Begins a gesture at a node or a message of the player, such as {@code nodes[0]}. */
+    Actions pointAt(String drawn) {
+        return pointAt(".stage", number("drawn()." + drawn + ".point[0]"), number("drawn()." + drawn + ".point[1]"));
+    }
+
+    /** Turns the wheel over an element until an expression changes. The diagram ignores the wheel just after the page has scrolled. */
+    void turnWheel(String selector, String expression) {
+        String before = read(expression);
+        await("the wheel", () -> {
+            new Actions(browser, Duration.ZERO)
+                    .scrollFromOrigin(WheelInput.ScrollOrigin.fromElement(find(selector)), 0, -20)
+                    .pause(Duration.ofMillis(600))
+                    .perform();
+            return !read(expression).equals(before);
+        });
+    }
+
+    /** Clicks a button, and returns the file that the browser saves. */
+    Path save(WebElement button, String extension) throws IOException {
+        button.click();
+        await("a saved " + extension + " file", () -> downloaded(extension).isPresent());
+        Path file = downloaded(extension).orElseThrow();
+        return Files.move(file, Files.createTempDirectory(directory, "saved").resolve(file.getFileName()));
+    }
+
+    private Optional<Path> downloaded(String extension) {
+        return Stream.of(Objects.requireNonNull(downloads.toFile().listFiles()))
+                .filter(file -> file.getName().endsWith("." + extension) && file.length() > 0)
+                .map(File::toPath)
+                .findFirst();
+    }
+
+    /** The exceptions and the violations of the security policy since the last call. */
+    List<String> errors() {
+        return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .filter(entry -> entry.getLevel().equals(Level.SEVERE))
+                .map(LogEntry::getMessage)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        browser.quit();
+    }
+}
