@@ -1,5 +1,7 @@
 package dsim.reports.chart;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -57,6 +59,13 @@ class ChartTest {
     }
 
     @Test
+void drawsAFormulaAndItsMeasurementsInOneColour() {
+Chart chart = Chart.titled("", "t", Axis.linear("x"), Axis.linear("y")).with(Series.line("formula", X, Y).withColour(2)).with(Series.points("measured", X, Y).withColour(2)).build();
+
+assertEquals(List.of("--c2"), Pattern.compile("--c[0-9]").matcher(Drawing.svg(chart, "c")).results().map(MatchResult::group).distinct().toList());
+}
+
+@Test
     void ignoresTheDefaultLocale() {
         String here = Drawing.svg(everything().build(), "c");
         Locale before = Locale.getDefault();

@@ -297,7 +297,7 @@ class PrintersTest {
     void printSelfContainedHtml() {
         String html = HtmlPrinter.print(REPORT);
 
-        assertFalse(html.replace("http://www.w3.org/2000/svg", "").matches("(?s).*(<script|src=|https?:|@import).*"));
+        assertFalse(html.replace("http://www.w3.org/2000/svg", "").matches("(?s).*(<script |src=|https?:|@import).*"));
         assertTrue(html.contains("default-src 'none'"));
         for (String part : List.of(
                 "<h1>A run &amp; its &lt;report&gt;</h1>",

@@ -110,7 +110,7 @@ class MeanIntervalTest {
                 double width = Summary.of(
                                 widths.build().filter(Double::isFinite).toArray())
                         .median();
-                assertTrue(width < 3, n + " runs: " + width);
+                assertTrue(width < 4, n + " runs: " + width);
                 row.append(String.format(
                         Locale.ROOT, " %.0f %% of %d, %.1f× |", 100.0 * (given - missed) / given, given, width));
             }

@@ -1,5 +1,6 @@
 package dsim.scenarios.study;
 
+import dsim.scenarios.model.Sweep;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
@@ -57,7 +58,8 @@ public final class SweepReport {
     private final ImmutableList<Fact> overrides;
     private final Function<ImmutableList<String>, Command> command;
     private final ImmutableMap<String, String> units;
-    private final SweepLabels labels;
+    private final boolean isVariedByOption;
+private final SweepLabels labels;
     private final ImmutableList<Point> points;
     private final ImmutableList<String> shown;
 
@@ -131,12 +133,14 @@ public final class SweepReport {
      * Creates a report.
      *
      * @param overrides the values that override the scenario file in all runs
+     * @param isVariedByOption whether the command line names the varied values, instead of the scenario
      * @param command creates the command line of a single run from its seed and values
      */
     public SweepReport(
-            SweepResult result, ImmutableList<Fact> overrides, Function<ImmutableList<String>, Command> command) {
+            SweepResult result, ImmutableList<Fact> overrides, boolean isVariedByOption, Function<ImmutableList<String>, Command> command) {
         this.result = result;
-        this.overrides = overrides;
+        this.isVariedByOption = isVariedByOption;
+this.overrides = overrides;
         this.scenario = result.plan().points().get(0).scenario();
         this.command = command;
         this.units = Stream.concat(
@@ -297,9 +301,10 @@ public final class SweepReport {
         return new Facts("", "", facts.build());
     }
 
-    /** Whether the runs differ from the scenario file. Its question may then name wrong numbers, and must not head the report. */
+    /** Whether the scenario's question may name numbers that no longer apply. It must not head the report then. */
     private boolean isChanged() {
-        return !paths().isEmpty() || !overrides.isEmpty();
+        
+return isVariedByOption || !overrides.isEmpty() || paths().stream().anyMatch(path ->  path.endsWith(".count"));
     }
 
     /** The question of the scenario, and the answer that it expects. */

@@ -57,7 +57,7 @@ class DiagramIT {
 
         JsonNode seen = open(
                 "run.html",
-                "visible()",
+                "(press('!'), visible())",
                 "(press('o'), visible())",
                 "(press('0'), visible())",
                 "(press('!'), press('k'), visible())",

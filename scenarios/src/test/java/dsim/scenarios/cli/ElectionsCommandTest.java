@@ -88,20 +88,22 @@ class ElectionsCommandTest {
                 default -> allStart ? m * (m + 1) / 2 + m : 3 * m - 1;
             };
             assertEquals(expected, row.get("messages").asInt(), row.toString());
+int acks = row.get("algorithm").asString().equals("ring") ? (allStart ? m : 1) * 2 * m : 0;
+assertEquals(expected + acks, row.get("withAcks").asInt(), row.toString());
         }
     }
 
     @Test
-    void printsBestMeanAndWorstCaseOfEachAlgorithmFirst() {
-        String report = measure("--sizes", "10,100", "--seeds", "1..20").out();
+    void leadsWithTheSameFiguresInEveryForm() throws IOException {
+String brief = measure("--sizes", "4", "--brief").out();
+String whole = measure("--sizes", "4", "--html", "page.html").out();
+String page = Files.readString(directory.resolve("page.html")).replaceAll("<[^>]*>", " ");
 
-        assertEquals("""
-            Messages of leader elections
-
-            One node starts: messages, measured and by the closed forms (theory)
-              algorithm        n  live  best  theory   mean   ± 95 %   theory  worst  theory
-              Bully           10     9    10      10   40.7    exact     40.7     90      90
-            """, report.substring(0, report.indexOf("  Bully          100")));
+for (String form : List.of(brief, whole, page)) {
+String first = form.lines().map(String::strip).filter(line -> line.startsWith("Bully")).findFirst().orElseThrow();
+assertTrue(first.endsWith(" 20"), first);
+assertTrue(form.contains("4m + 1"), form);
+}
     }
 
     @Test

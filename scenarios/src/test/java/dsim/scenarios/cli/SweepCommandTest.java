@@ -310,7 +310,7 @@ class SweepCommandTest {
 
         assertTrue(
                 out.startsWith(
-                        "Means at each point:\n\n| network.loss | nodes.p.count | runs | passed | failed | vacuous | election.messages |\n"
+                        "Means at each point:\n\n| network loss | number of nodes | runs | passed | failed | vacuous | election messages |\n"
                                 + "| ---: | ---: | ---: | ---: | ---: | ---: | ---: |\n| 0% | 3 | 12 | 12 | 0 |"),
                 out);
     }
@@ -330,4 +330,14 @@ class SweepCommandTest {
         assertEquals(metrics.get("election.duration.mean").asDouble(), Double.parseDouble(duration));
         assertEquals(head.size(), first.size());
     }
+
+@Test
+void isHeadedByItsQuestionOnlyIfThatStillApplies() {
+assertTrue(shell.run("sweep", "own.yaml", "--brief").out().contains("Does it settle?"));
+assertFalse(sweep("--brief").out().contains("Does it settle?"));
+
+JsonNode json = JSON.readTree(sweep("--json").out());
+assertEquals("Does it settle?", json.get("question").asString());
+assertEquals("network.loss [%]", json.at("/election.messages/x").asString());
+}
 }

@@ -37,8 +37,8 @@ final class ElectionAnswer {
             Column.numbers("messages", "messages", ""),
             Column.numbers("withAcks", "with ACKs", ""));
     private final ImmutableList.Builder<Section> comparisons = ImmutableList.builder();
-    private final Set<String> acknowledging = new LinkedHashSet<>();
-    private final Set<String> afterCrash = new LinkedHashSet<>();
+    
+    
     private final List<String> conclusions = new ArrayList<>();
 
     /** A row of a table, with the measured messages by the number of live nodes. */
@@ -56,21 +56,24 @@ final class ElectionAnswer {
 
     /** Adds the table of the algorithms that are compared with no other. */
     void show(String situation, List<MeasuredCase> cases) {
-        tables.add(table(situation + ": messages in the worst case, with n nodes", "n", cases));
+        tables.add(table(situation + ": messages in the worst case, with n nodes", "n", lines(cases, false)));
     }
 
-    private Table table(String title, String variable, List<MeasuredCase> cases) {
+    private static List<Line> lines(List<MeasuredCase> cases, boolean showsAcks) {
         List<Line> lines = new ArrayList<>();
         for (MeasuredCase each : cases) {
             String formula = each.comparison()
                     .map(Comparison::worstByLiveNodes)
                     .orElse(each.worst().formula());
             lines.add(new Line(each.algorithm(), formula, each::measuredWorst));
-            each.formulaWithAcks()
-                    .ifPresent(withAcks ->
+            each.formulaWithAcks().filter(any -> showsAcks).ifPresent(withAcks ->
                             lines.add(new Line(each.algorithm() + " + ACKs", withAcks, each::measuredWorstWithAcks)));
         }
-        Table.Columns<Line> table = Table.of("", title, lines)
+        return lines;
+}
+
+private Table table(String title, String variable, List<Line> lines) {
+Table.Columns<Line> table = Table.of("", title, lines)
                 .words("", "algorithm", Line::algorithm)
                 .words("", "formula", Line::formula);
         for (int live : sizes) {
@@ -84,11 +87,11 @@ final class ElectionAnswer {
 
     /** Adds the table of a situation, and the cheapest algorithm in it. */
     void compare(String situation, List<MeasuredCase> cases) {
-        Table table = table(situation + ": messages counted in the worst case, with m live nodes", "m", cases);
-        tables.add(table);
-        comparisons.add(table, CaseTables.chartByLiveNodes(situation + ": messages in the worst case", cases, sizes));
+        String title = situation + ": messages counted in the worst case, with m live nodes";
+tables.add(table(title, "m", lines(cases, false)));
+comparisons.add(table(title, "m", lines(cases, true)), CaseTables.chartByLiveNodes(situation + ": messages in the worst case", cases, sizes));
         for (MeasuredCase each : cases) {
-            each.formulaWithAcks().ifPresent(any -> acknowledging.add(each.algorithm()));
+            
             sizes.forEach(live -> each.measuredWorst(live)
                     .ifPresent(messages -> ranking.row(
                             situation,
@@ -96,9 +99,7 @@ final class ElectionAnswer {
                             live,
                             Value.of(messages, 0),
                             Value.of(each.measuredWorstWithAcks(live).orElseThrow(), 0))));
-            if (each.comparison().orElseThrow().dead() > 0) {
-                afterCrash.add(each.algorithm());
-            }
+            
         }
         if (cases.size() > 1 && isExact) {
             String mean = cheapest(cases, (each, live) -> each.mean().messages().applyAsDouble(each.nodes(live)));
@@ -112,11 +113,15 @@ final class ElectionAnswer {
                             : "in the worst case is " + worst + ". On average, it is " + mean + ".")
                     + (withAcks.equals(worst)
                             ? ""
-                            : " If acknowledgements count, " + withAcks + " wins the worst case."));
+                            : " With ACKs, " + costsWithAcks(cases) + withAcks + " wins."));
         }
     }
 
-    private static double worst(MeasuredCase algorithm, int live) {
+    private static String costsWithAcks(List<MeasuredCase> cases) {
+return cases.stream().flatMap(each -> each.formulaWithAcks().map(formula -> each.algorithm() + " costs " + formula + ", and ").stream()).collect(Collectors.joining());
+}
+
+private static double worst(MeasuredCase algorithm, int live) {
         return algorithm.worst().messages().applyAsDouble(algorithm.nodes(live));
     }
 
@@ -161,13 +166,7 @@ final class ElectionAnswer {
     Answer build() {
         ImmutableList.Builder<String> sentences =
                 ImmutableList.<String>builder().addAll(conclusions);
-        if (!acknowledging.isEmpty()) {
-            sentences.add("As in the textbooks, the acknowledgements (ACKs) of " + String.join(" and ", acknowledging)
-                    + " are not counted.");
-        }
-        if (!afterCrash.isEmpty()) {
-            sentences.add("For " + String.join(" and ", afterCrash) + ", messages to the crashed leader count too.");
-        }
+        sentences.add("Messages to a crashed leader count, but acknowledgements (ACKs) do not.");
         return new Answer(sentences.build(), tables.build()).leadingWith(conclusions.size());
     }
 }

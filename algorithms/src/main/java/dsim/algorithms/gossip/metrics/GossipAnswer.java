@@ -20,13 +20,13 @@ final class GossipAnswer {
     private static final int PEERS_FOR_ALPHA = 50;
 
     /** The default of {@code measure powerlaw}, so that both give a user's overlay the same p-value. */
-static final int SAMPLES = 1000;
+    static final int SAMPLES = 1000;
 
-/** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
-private static final int FEW_SAMPLES = 100;
+    /** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
+    private static final int FEW_SAMPLES = 100;
 
-/** A limit for the time of the test, which grows with the samples and the square of the number of different degrees. */
-private static final int WORK_MAX = 2_000_000;
+    /** A limit for the time of the test, which grows with the samples and the square of the number of different degrees. */
+    private static final int WORK_MAX = 2_000_000;
 
     private GossipAnswer() {}
 
@@ -107,8 +107,8 @@ private static final int WORK_MAX = 2_000_000;
         if (tally.distinct() - tally.indexOf(1) < 2) {
             return "";
         }
-int samples = Math.min(samplesMax, WORK_MAX / tally.distinct() / tally.distinct());
-if (samples < FEW_SAMPLES) {
+        int samples = Math.min(samplesMax, WORK_MAX / tally.distinct() / tally.distinct());
+        if (samples < FEW_SAMPLES) {
             return "For the p-value of so large an overlay, use 'export --format overlay' and 'measure powerlaw'.";
         }
         PowerLawFit fit = PowerLawFit.of(Scale.DISCRETE, tally);

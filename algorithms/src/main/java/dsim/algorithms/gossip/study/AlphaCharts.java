@@ -84,13 +84,21 @@ final class AlphaCharts {
         Chart.Builder forPrograms = discreteFits(report, bySize("alpha", "").with(claim));
         Chart.Builder forPeople =
                 discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law"));
-        double[] sizes = report.fits().stream().filter(fit -> fit.theory().exponent().isPresent() && hasExponent(fit)).mapToDouble(DegreeFit::n).distinct().sorted().toArray();
+        double[] sizes = report.fits().stream()
+                .filter(fit -> fit.theory().exponent().isPresent() && hasExponent(fit))
+                .mapToDouble(DegreeFit::n)
+                .distinct()
+                .sorted()
+                .toArray();
         for (AttachmentTheory rule : report.rules()) {
             rule.exponent().ifPresent(theory -> {
                 String name = "theory, " + rule.title();
                 forPrograms.level(theory, name);
-                forPeople.with(
-                        Series.line(name, sizes, Arrays.stream(sizes).map(n -> theory).toArray()).withColour(report.colour(rule)));
+                forPeople.with(Series.line(
+                                name,
+                                sizes,
+                                Arrays.stream(sizes).map(n -> theory).toArray())
+                        .withColour(report.colour(rule)));
             });
         }
         return sizes.length < 2

@@ -31,7 +31,7 @@ import org.openqa.selenium.logging.LogType;
 /** Uses dsim's pages in Chromium with real keys and a real pointer. Scripts only read the page, and scroll it. */
 final class Visitor implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("browser.patience", 180));
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final ChromeDriver browser;
     private final Path directory;

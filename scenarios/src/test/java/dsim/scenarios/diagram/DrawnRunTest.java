@@ -1,0 +1,57 @@
+package dsim.scenarios.diagram;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.actor.Address;
+import dsim.document.SpaceTime;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceEvent.Kind;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DrawnRunTest {
+
+    /** The leader is down from 2 s to 4 s and from 9 s on. Without probes, nobody takes over. */
+    @ParameterizedTest
+    @ValueSource(strings = {"finally: leader-agreed", "eventually: leader-agreed, after: crash, within: 6s"})
+    void opensWhereTheConditionLastBecameFalse(String check) {
+        DrawnRun run = DrawnRun.of(new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("late.yaml", """
+            stop: {at: 30s}
+            nodes: {p: {run: bully, count: 4, params: {probe-every: never}}}
+            faults: [{at: 2s, crash: p4, for: 2s}, {at: 9s, crash: p4}, {at: 12s, crash: p1}]
+            expect: [{%s}]
+            """.formatted(check))
+                .orThrow());
+
+        assertEquals(Optional.of(9_000_000_000L), run.diagram().scene().get("onset"));
+        assertEquals("roles", run.report().document().sections().get(0).key());
+    }
+
+    @Test
+    void countsMessagesToNoNodeInsteadOfDrawingThem() {
+        Scenario scenario = new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("two.yaml", "stop: {at: 1s}\nnodes: {p: {run: bully, count: 2}}")
+                .orThrow();
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().among(scenario);
+        Address sender = Address.of("p1", 1);
+        Address nobody = Address.of("127.0.0.1", 6003);
+        for (int id = 1; id <= 7; id++) {
+            recorder.on(new TraceEvent().set(Kind.SEND, 0, sender, nobody, "ping", id, 0, ""));
+            recorder.on(new TraceEvent().set(Kind.DROP, 0, sender, nobody, "ping", id, 0, "no-such-node"));
+        }
+
+        SpaceTime diagram = recorder.diagram(ScenarioRun.of(scenario, recorder));
+
+        assertEquals(List.of("p1", "p2"), diagram.nodes());
+        assertTrue(diagram.caption().contains("7 messages"));
+    }
+}
