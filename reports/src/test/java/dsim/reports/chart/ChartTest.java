@@ -1,7 +1,5 @@
 package dsim.reports.chart;
 
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -59,13 +59,23 @@ class ChartTest {
     }
 
     @Test
-void drawsAFormulaAndItsMeasurementsInOneColour() {
-Chart chart = Chart.titled("", "t", Axis.linear("x"), Axis.linear("y")).with(Series.line("formula", X, Y).withColour(2)).with(Series.points("measured", X, Y).withColour(2)).build();
+    void drawsAFormulaAndItsMeasurementsInOneColour() {
+        Chart chart = Chart.titled("", "t", Axis.linear("x"), Axis.linear("y"))
+                .with(Series.line("formula", X, Y).withColour(2))
+                .with(Series.points("measured", X, Y).withColour(2))
+                .build();
 
-assertEquals(List.of("--c2"), Pattern.compile("--c[0-9]").matcher(Drawing.svg(chart, "c")).results().map(MatchResult::group).distinct().toList());
-}
+        assertEquals(
+                List.of("--c2"),
+                Pattern.compile("--c[0-9]")
+                        .matcher(Drawing.svg(chart, "c"))
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .toList());
+    }
 
-@Test
+    @Test
     void ignoresTheDefaultLocale() {
         String here = Drawing.svg(everything().build(), "c");
         Locale before = Locale.getDefault();

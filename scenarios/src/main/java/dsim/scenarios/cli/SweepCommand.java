@@ -291,7 +291,10 @@ final class SweepCommand implements Callable<Integer> {
             } catch (UncheckedIOException e) {
                 throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
-            print(new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again), result, path);
+            print(
+                    new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again),
+                    result,
+                    path);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(result.outcome());
         }
     }

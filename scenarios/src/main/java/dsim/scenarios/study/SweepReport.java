@@ -1,6 +1,5 @@
 package dsim.scenarios.study;
 
-import dsim.scenarios.model.Sweep;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
@@ -59,7 +58,7 @@ public final class SweepReport {
     private final Function<ImmutableList<String>, Command> command;
     private final ImmutableMap<String, String> units;
     private final boolean isVariedByOption;
-private final SweepLabels labels;
+    private final SweepLabels labels;
     private final ImmutableList<Point> points;
     private final ImmutableList<String> shown;
 
@@ -137,10 +136,13 @@ private final SweepLabels labels;
      * @param command creates the command line of a single run from its seed and values
      */
     public SweepReport(
-            SweepResult result, ImmutableList<Fact> overrides, boolean isVariedByOption, Function<ImmutableList<String>, Command> command) {
+            SweepResult result,
+            ImmutableList<Fact> overrides,
+            boolean isVariedByOption,
+            Function<ImmutableList<String>, Command> command) {
         this.result = result;
         this.isVariedByOption = isVariedByOption;
-this.overrides = overrides;
+        this.overrides = overrides;
         this.scenario = result.plan().points().get(0).scenario();
         this.command = command;
         this.units = Stream.concat(
@@ -303,8 +305,8 @@ this.overrides = overrides;
 
     /** Whether the scenario's question may name numbers that no longer apply. It must not head the report then. */
     private boolean isChanged() {
-        
-return isVariedByOption || !overrides.isEmpty() || paths().stream().anyMatch(path ->  path.endsWith(".count"));
+
+        return isVariedByOption || !overrides.isEmpty() || paths().stream().anyMatch(path -> path.endsWith(".count"));
     }
 
     /** The question of the scenario, and the answer that it expects. */

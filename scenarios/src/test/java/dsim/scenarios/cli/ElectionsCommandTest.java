@@ -88,22 +88,26 @@ class ElectionsCommandTest {
                 default -> allStart ? m * (m + 1) / 2 + m : 3 * m - 1;
             };
             assertEquals(expected, row.get("messages").asInt(), row.toString());
-int acks = row.get("algorithm").asString().equals("ring") ? (allStart ? m : 1) * 2 * m : 0;
-assertEquals(expected + acks, row.get("withAcks").asInt(), row.toString());
+            int acks = row.get("algorithm").asString().equals("ring") ? (allStart ? m : 1) * 2 * m : 0;
+            assertEquals(expected + acks, row.get("withAcks").asInt(), row.toString());
         }
     }
 
     @Test
     void leadsWithTheSameFiguresInEveryForm() throws IOException {
-String brief = measure("--sizes", "4", "--brief").out();
-String whole = measure("--sizes", "4", "--html", "page.html").out();
-String page = Files.readString(directory.resolve("page.html")).replaceAll("<[^>]*>", " ");
+        String brief = measure("--sizes", "4", "--brief").out();
+        String whole = measure("--sizes", "4", "--html", "page.html").out();
+        String page = Files.readString(directory.resolve("page.html")).replaceAll("<[^>]*>", " ");
 
-for (String form : List.of(brief, whole, page)) {
-String first = form.lines().map(String::strip).filter(line -> line.startsWith("Bully")).findFirst().orElseThrow();
-assertTrue(first.endsWith(" 20"), first);
-assertTrue(form.contains("4m + 1"), form);
-}
+        for (String form : List.of(brief, whole, page)) {
+            String first = form.lines()
+                    .map(String::strip)
+                    .filter(line -> line.startsWith("Bully"))
+                    .findFirst()
+                    .orElseThrow();
+            assertTrue(first.endsWith(" 20"), first);
+            assertTrue(form.contains("4m + 1"), form);
+        }
     }
 
     @Test

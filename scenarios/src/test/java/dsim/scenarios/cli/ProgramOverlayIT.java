@@ -1,10 +1,10 @@
 package dsim.scenarios.cli;
 
-import dsim.document.Numbers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.document.Numbers;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
@@ -208,14 +208,15 @@ class ProgramOverlayIT {
         assertEquals(1, run("s.yaml").get("warnings").size());
     }
 
-@Test
-void quotesThePValueOfTheExportedOverlay() throws IOException {
-peers(8, "print('add', n // 3 + 1)", "", "");
-lab.dsim("export s.yaml --format overlay --out o.graphml");
+    @Test
+    void quotesThePValueOfTheExportedOverlay() throws IOException {
+        peers(8, "print('add', n // 3 + 1)", "", "");
+        lab.dsim("export s.yaml --format overlay --out o.graphml");
 
-JsonNode study = JsonMapper.shared().readTree(lab.dsim("measure powerlaw o.graphml --json").out());
+        JsonNode study = JsonMapper.shared()
+                .readTree(lab.dsim("measure powerlaw o.graphml --json").out());
 
-String answer = run("s.yaml").get("answer").toString();
-assertTrue(answer.contains("p = " + Numbers.fixed(study.get("p").asDouble(), 2)), answer + study.get("p"));
-}
+        String answer = run("s.yaml").get("answer").toString();
+        assertTrue(answer.contains("p = " + Numbers.fixed(study.get("p").asDouble(), 2)), answer + study.get("p"));
+    }
 }

@@ -331,13 +331,13 @@ class SweepCommandTest {
         assertEquals(head.size(), first.size());
     }
 
-@Test
-void isHeadedByItsQuestionOnlyIfThatStillApplies() {
-assertTrue(shell.run("sweep", "own.yaml", "--brief").out().contains("Does it settle?"));
-assertFalse(sweep("--brief").out().contains("Does it settle?"));
+    @Test
+    void isHeadedByItsQuestionOnlyIfThatStillApplies() {
+        assertTrue(shell.run("sweep", "own.yaml", "--brief").out().contains("Does it settle?"));
+        assertFalse(sweep("--brief").out().contains("Does it settle?"));
 
-JsonNode json = JSON.readTree(sweep("--json").out());
-assertEquals("Does it settle?", json.get("question").asString());
-assertEquals("network.loss [%]", json.at("/election.messages/x").asString());
-}
+        JsonNode json = JSON.readTree(sweep("--json").out());
+        assertEquals("Does it settle?", json.get("question").asString());
+        assertEquals("network.loss [%]", json.at("/election.messages/x").asString());
+    }
 }

@@ -10,10 +10,8 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
@@ -37,8 +35,7 @@ final class ElectionAnswer {
             Column.numbers("messages", "messages", ""),
             Column.numbers("withAcks", "with ACKs", ""));
     private final ImmutableList.Builder<Section> comparisons = ImmutableList.builder();
-    
-    
+
     private final List<String> conclusions = new ArrayList<>();
 
     /** A row of a table, with the measured messages by the number of live nodes. */
@@ -66,14 +63,16 @@ final class ElectionAnswer {
                     .map(Comparison::worstByLiveNodes)
                     .orElse(each.worst().formula());
             lines.add(new Line(each.algorithm(), formula, each::measuredWorst));
-            each.formulaWithAcks().filter(any -> showsAcks).ifPresent(withAcks ->
+            each.formulaWithAcks()
+                    .filter(any -> showsAcks)
+                    .ifPresent(withAcks ->
                             lines.add(new Line(each.algorithm() + " + ACKs", withAcks, each::measuredWorstWithAcks)));
         }
         return lines;
-}
+    }
 
-private Table table(String title, String variable, List<Line> lines) {
-Table.Columns<Line> table = Table.of("", title, lines)
+    private Table table(String title, String variable, List<Line> lines) {
+        Table.Columns<Line> table = Table.of("", title, lines)
                 .words("", "algorithm", Line::algorithm)
                 .words("", "formula", Line::formula);
         for (int live : sizes) {
@@ -88,10 +87,12 @@ Table.Columns<Line> table = Table.of("", title, lines)
     /** Adds the table of a situation, and the cheapest algorithm in it. */
     void compare(String situation, List<MeasuredCase> cases) {
         String title = situation + ": messages counted in the worst case, with m live nodes";
-tables.add(table(title, "m", lines(cases, false)));
-comparisons.add(table(title, "m", lines(cases, true)), CaseTables.chartByLiveNodes(situation + ": messages in the worst case", cases, sizes));
+        tables.add(table(title, "m", lines(cases, false)));
+        comparisons.add(
+                table(title, "m", lines(cases, true)),
+                CaseTables.chartByLiveNodes(situation + ": messages in the worst case", cases, sizes));
         for (MeasuredCase each : cases) {
-            
+
             sizes.forEach(live -> each.measuredWorst(live)
                     .ifPresent(messages -> ranking.row(
                             situation,
@@ -99,7 +100,6 @@ comparisons.add(table(title, "m", lines(cases, true)), CaseTables.chartByLiveNod
                             live,
                             Value.of(messages, 0),
                             Value.of(each.measuredWorstWithAcks(live).orElseThrow(), 0))));
-            
         }
         if (cases.size() > 1 && isExact) {
             String mean = cheapest(cases, (each, live) -> each.mean().messages().applyAsDouble(each.nodes(live)));
@@ -111,17 +111,21 @@ comparisons.add(table(title, "m", lines(cases, true)), CaseTables.chartByLiveNod
                     + (worst.equals(mean)
                             ? "is " + worst + ", both in the worst case and on average."
                             : "in the worst case is " + worst + ". On average, it is " + mean + ".")
-                    + (withAcks.equals(worst)
-                            ? ""
-                            : " With ACKs, " + costsWithAcks(cases) + withAcks + " wins."));
+                    + (withAcks.equals(worst) ? "" : " With ACKs, " + costsWithAcks(cases) + withAcks + " wins."));
         }
     }
 
     private static String costsWithAcks(List<MeasuredCase> cases) {
-return cases.stream().flatMap(each -> each.formulaWithAcks().map(formula -> each.algorithm() + " costs " + formula + ", and ").stream()).collect(Collectors.joining());
-}
+        return cases.stream()
+                .flatMap(each ->
+                        each
+                                .formulaWithAcks()
+                                .map(formula -> each.algorithm() + " costs " + formula + ", and ")
+                                .stream())
+                .collect(Collectors.joining());
+    }
 
-private static double worst(MeasuredCase algorithm, int live) {
+    private static double worst(MeasuredCase algorithm, int live) {
         return algorithm.worst().messages().applyAsDouble(algorithm.nodes(live));
     }
 
