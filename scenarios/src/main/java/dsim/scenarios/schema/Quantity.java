@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** A physical quantity, written as a number with a unit and stored as an integer multiple of the smallest unit. */
 public final class Quantity {
 
-    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(?:\\.[0-9]+)?");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+(?:\\.[0-9]+)?");
     private static final Pattern LOOSELY = Pattern.compile("([-+]?)([0-9]*[.,]?[0-9]+)( *)(\\D*)");
     private static final Pattern SEVERAL = Pattern.compile("([0-9]+)([a-z]+)");
 
@@ -109,7 +109,7 @@ public final class Quantity {
 
     /** The syntax as a regular expression. */
     String pattern(boolean mayBeNegative) {
-        return (mayBeNegative ? "-?" : "") + "[0-9]+(\\.[0-9]+)?(" + String.join("|", units.keySet()) + ")";
+        return (mayBeNegative ? "[-+]?" : "\\+?") + "[0-9]+(\\.[0-9]+)?(" + String.join("|", units.keySet()) + ")";
     }
 
     /** Formats an amount. {@link #parse} restores it. */

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 final class RangeSyntax {
 
     private static final String DOTS = "..";
-    private static final Pattern BARE = Pattern.compile("-?[0-9.]*[0-9]");
-    private static final Pattern UNIT = Pattern.compile("-?[0-9.]*[0-9](\\D+)");
+    private static final Pattern BARE = Pattern.compile("[-+]?[0-9.]*[0-9]");
+    private static final Pattern UNIT = Pattern.compile("[-+]?[0-9.]*[0-9](\\D+)");
     private static final Pattern OTHER_DASH =
             Pattern.compile("([^-\u2013\u2026]+) *(?:-|\u2013|\u2026| to ) *([^-\u2013\u2026]+)");
 
