@@ -9,6 +9,7 @@ import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
+import dsim.algorithms.election.UnnoticedCrash;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.MeasuredElection;
@@ -77,6 +78,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                         "without probes, announcements arrive in the order in which they were made: a node follows the last one")
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
+                .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED))
                 .build());

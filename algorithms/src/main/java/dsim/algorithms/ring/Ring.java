@@ -9,6 +9,7 @@ import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
+import dsim.algorithms.election.UnnoticedCrash;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.MeasuredElection;
@@ -63,6 +64,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .assumes("the network is not partitioned: each side elects a leader")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
+                .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
                 .observedTheory(RingTheory::of)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))
                 .build());
