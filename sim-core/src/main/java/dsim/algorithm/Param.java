@@ -57,7 +57,10 @@ public @interface Param {
     /** Whether all groups of a scenario that run the algorithm need the same value. */
     boolean shared() default false;
 
-    /** Live: the place among the arguments of the command, from 1; 0 for an option. */
+    /**
+     * Live: the place among the arguments of the command, from 1; 0 for an option. A {@link #file()} may share its place with another
+     * parameter, as in {@code FILE} or {@code KEY VALUE}. The argument then names the file only if no further argument follows.
+     */
     int position() default 0;
 
     /**

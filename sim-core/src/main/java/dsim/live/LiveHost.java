@@ -7,6 +7,7 @@ import dsim.actor.Storage;
 import dsim.codec.Deadlines;
 import dsim.codec.Transport;
 import dsim.live.LiveSummary.Reason;
+import dsim.live.control.HostControl;
 import dsim.random.Seed;
 import dsim.trace.TraceSink;
 import io.netty.channel.Channel;
@@ -39,6 +40,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     private final Sockets sockets = new Sockets(this::failed, this::broken);
     private final Map<String, LiveNode> nodes = new LinkedHashMap<>();
     private final Map<LiveNode, Duration> startDelays = new LinkedHashMap<>();
+    private final Control control = new Control(sockets);
     private final List<NodeFailure> failures = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Reason reason = Reason.TIME_OVER;
@@ -171,7 +173,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
         startDelays.forEach((node, delay) -> sockets.start(node, delay.toNanos()));
         boolean isInterrupted = false;
         try {
-            sockets.awaitStarts();
+            sockets.awaitStarts(control::begin);
             ended.await(
                     timeLimit.map(Duration::toNanos).orElse(Long.MAX_VALUE) - sockets.nanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
@@ -190,6 +192,11 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
             throw new IllegalStateException("the live run failed: " + thrown, thrown);
         }
         return new LiveSummary(reason, duration, ImmutableList.copyOf(failures));
+    }
+
+    /** The means to watch and steer the run. Internal, like {@link HostControl}. */
+    public HostControl control() {
+        return control;
     }
 
     /** Ends the run after the current step. Does nothing if the run has ended. */

@@ -66,6 +66,7 @@ final class Sockets implements IoDriver {
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dsim-live", true), NioIoHandler.newFactory());
     private final EventLoop loop = group.next();
     final Resolver resolver = new Resolver(loop);
+    final ContactLog contacts = new ContactLog();
     private final TimerQueue timers =
             new TimerQueue(loop, this::nanos, (node, number) -> step(node, at -> node.fireTimer(at, number)));
     final StorageThread storages = new StorageThread(this::stored, this::broken);
@@ -203,9 +204,9 @@ final class Sockets implements IoDriver {
         loop.schedule(() -> admit(node), afterNanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Waits until the nodes without a delay have started. */
-    void awaitStarts() throws InterruptedException {
-        loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).await();
+    /** Waits until the nodes without a delay have started, and a first task has run after them. */
+    void awaitStarts(Runnable first) throws InterruptedException {
+        loop.schedule(first, 0, TimeUnit.NANOSECONDS).await();
     }
 
     private void admit(LiveNode node) {
@@ -218,7 +219,14 @@ final class Sockets implements IoDriver {
 
     /** Runs a step of a node and flushes its output. Does nothing if the run or the node has ended. */
     void step(LiveNode node, LongConsumer step) {
-        if (isOver || node.isDown()) {
+        if (!node.isDown()) {
+            run(step);
+        }
+    }
+
+    /** Runs a step at the present time and flushes its output, unless the run has ended. An exception ends the run. */
+    void run(LongConsumer step) {
+        if (isOver) {
             return;
         }
         try {
@@ -258,6 +266,7 @@ final class Sockets implements IoDriver {
             channel.close();
             return;
         }
+        contacts.onAccepted(channel.remoteAddress());
         makeRoomFor(channel.remoteAddress().getAddress());
         channel.pipeline().addLast(TcpConnection.accept(this, node, channel));
     }
@@ -285,7 +294,7 @@ final class Sockets implements IoDriver {
             InetSocketAddress socket,
             long withinNanos,
             Consumer<ChannelFuture> done) {
-        new Bootstrap()
+        ChannelFuture connecting = new Bootstrap()
                 .group(group)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -298,6 +307,7 @@ final class Sockets implements IoDriver {
                 .handler(connection)
                 .connect(socket, source(self, socket.getAddress()))
                 .addListener((ChannelFuture future) -> done.accept(future));
+        contacts.onConnecting(connecting.channel());
     }
 
     /** Peers know a node by its IP address, so one that listens at a particular address connects from there. */

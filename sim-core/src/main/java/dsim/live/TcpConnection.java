@@ -146,6 +146,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Outbou
     }
 
     private void open(SocketChannel connected) {
+        sockets.contacts.onConnected(connection().socket);
         channel = connected;
         isOpen = true;
         connectBy = NEVER;
@@ -231,6 +232,9 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Outbou
                 check.cancel(false);
             }
             if (connection != null) {
+                if (!isOpen) {
+                    sockets.contacts.onNotConnected(connection.socket, why);
+                }
                 sockets.step(node, at -> node.end(at, connection(), why));
             }
         }

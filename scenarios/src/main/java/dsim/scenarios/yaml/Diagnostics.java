@@ -23,6 +23,11 @@ public final class Diagnostics {
         problems.add(new Diagnostic(place, ended(sentence)));
     }
 
+    /** Reports values of a mapping that do not fit together. */
+    public void conflict(SourceRange mapping, String sentence) {
+        problems.add(new Diagnostic(mapping, ended(sentence), true));
+    }
+
     public void warning(SourceRange place, String sentence) {
         warnings.add(new Diagnostic(place, ended(sentence)));
     }

@@ -81,7 +81,7 @@ public final class Narration implements TraceSink {
     }
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */
-    private static void print(long nanos, String sentence, ImmutableList<String> details, Console console) {
+    public static void print(long nanos, String sentence, ImmutableList<String> details, Console console) {
         PrintWriter out = console.out();
         int width = console.screen().width();
         String margin = PlainText.rightAligned(RunReport.time(nanos), TIME) + "  ";

@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.actor.Storage;
 import dsim.algorithm.LiveObserver;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -30,6 +31,7 @@ import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveResult;
 import dsim.scenarios.live.LiveRun;
+import dsim.scenarios.live.PeerWatch;
 import dsim.scenarios.live.Recorder;
 import dsim.scenarios.live.UntestedChecks;
 import dsim.scenarios.run.RunReport;
@@ -59,6 +61,7 @@ final class LiveSession {
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
     private ImmutableList<String> unchecked = ImmutableList.of();
     private boolean hasUsersChecks;
+    private List<LivePlan> preferred = List.of();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
     private Optional<String> retry = Optional.empty();
@@ -122,6 +125,11 @@ final class LiveSession {
         dialects = Optional.of(option);
     }
 
+    /** Sets plans with other listen addresses. The first plan whose addresses are free replaces the plan of {@link #run}. */
+    void prefer(List<LivePlan> plans) {
+        preferred = plans;
+    }
+
     /** Prints every message. */
     void trace() {
         setup = setup.andThen(run -> run.listener(new MessageTrace(files.isJson() ? console.err() : console.out())));
@@ -140,7 +148,7 @@ final class LiveSession {
         Optional<LogFile> log = options.logFile(console);
         try (Interruption interruption = new Interruption(console);
                 Percent progress = new Percent(console, "percent", 100);
-                LiveRun run = LiveRun.open(plan, console.algorithms(), recorder, BuildVersion.number())) {
+                LiveRun run = open(plan, recorder)) {
             setup.accept(run);
             run.listener(observer).listener(event -> {
                 if (observer.isDone()) {
@@ -154,6 +162,7 @@ final class LiveSession {
                         console.report(sentence);
                     });
             run.listener(misunderstandings);
+            PeerWatch peers = watchPeers(run, progress);
             interruption.stops(run::stop);
             begin(plan, run, progress);
             Optional<SpaceTimeRecorder> diagram = files.hasPage()
@@ -172,7 +181,8 @@ final class LiveSession {
             if (retry.isPresent()) {
                 return ExitCode.UNREACHABLE;
             }
-            int exitCode = print(with(recorder, report(result, wallMillis, diagram, failure, interruption)));
+            Document report = report(result, wallMillis, diagram, failure, interruption);
+            int exitCode = print(with(recorder, peers.addTo(report, result.run().virtualNanos())));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());
@@ -189,6 +199,40 @@ final class LiveSession {
         }
     }
 
+    private LiveRun open(LivePlan plan, Optional<Recorder> recorder) throws EndpointException {
+        for (LivePlan other : preferred) {
+            try {
+                return LiveRun.open(other, console.algorithms(), recorder, BuildVersion.number());
+            } catch (EndpointException e) {
+                // another member of the group has this address
+            }
+        }
+        if (!preferred.isEmpty()) {
+            console.report(
+                    "none of the listed addresses is free on this machine, so other nodes will not find this node: add its address to the list");
+        }
+        return LiveRun.open(plan, console.algorithms(), recorder, BuildVersion.number());
+    }
+
+    private AdvisingObserver adviser() {
+        return observer instanceof AdvisingObserver adviser ? adviser : event -> {};
+    }
+
+    private PeerWatch watchPeers(LiveRun run, Percent progress) {
+        PeerWatch peers = new PeerWatch(adviser(), run.control(), run.addresses());
+        run.listener(peers);
+        peers.printTo((sentence, nanos) -> {
+            progress.clear();
+            if (files.isJson()) {
+                console.report(sentence);
+            } else {
+                Narration.print(nanos, sentence, ImmutableList.of(), console);
+                console.out().flush();
+            }
+        });
+        return peers;
+    }
+
     /** The setting for a second run, if the observer has asked for one in place of a report. Deletes the first recording. */
     Optional<String> retryWith() {
         if (retry.isPresent() && !options.recordName().isEmpty()) {
@@ -199,6 +243,13 @@ final class LiveSession {
             }
         }
         return retry;
+    }
+
+    /** A session for the second run that {@link #retryWith} asks for. */
+    LiveSession again() {
+        LiveSession second = new LiveSession(console, options, files);
+        second.retry = retry;
+        return second;
     }
 
     private static void close(Recorder recorder) {
@@ -217,7 +268,9 @@ final class LiveSession {
             return;
         }
         PlainText text = new PlainText(console.screen().width());
-        text.line("LIVE " + plan.name() + ", seed " + run.scenario().seed());
+        if (retry.isEmpty()) { // the first attempt has printed the title
+            text.line("LIVE " + plan.name() + ", seed " + run.scenario().seed());
+        }
         listening.forEach((node, address) -> text.line("  " + node + " at " + address));
         text.paragraph("note", note.or(observer::note).orElse(""));
         console.out().print(text + "\n");
@@ -240,7 +293,9 @@ final class LiveSession {
             Optional<String> failure,
             Interruption interruption) {
 
-        failure.ifPresent(console::report);
+        if (files.isJson() || !console.screen().isBrief()) { // the short form consists of little more than the failure
+            failure.ifPresent(console::report);
+        }
         return failure.isPresent()
                 ? runReport(result, wallMillis, diagram, failure)
                 : ownReport(interruption).orElseGet(() -> runReport(result, wallMillis, diagram, failure));
@@ -249,7 +304,10 @@ final class LiveSession {
     private Document runReport(
             LiveResult result, long wallMillis, Optional<SpaceTimeRecorder> diagram, Optional<String> failure) {
         RunReport report = new RunReport(hasUsersChecks ? result.run() : UntestedChecks.excuseAll(result.run()));
-        failure.flatMap(any -> partner.get()).ifPresent(report::next);
+        failure.flatMap(any -> adviser().remedy().isEmpty()
+                        ? partner.get()
+                        : Optional.of(console.call().with(adviser().remedy())))
+                .ifPresent(report::next);
         if (!unchecked.isEmpty()) {
             report.fact(
                     new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": a live run has no faults"));

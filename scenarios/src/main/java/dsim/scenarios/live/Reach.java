@@ -1,0 +1,99 @@
+package dsim.scenarios.live;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMultiset;
+import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
+import dsim.document.Answer;
+import dsim.document.Facts;
+import dsim.document.Facts.Fact;
+import dsim.document.Numbers;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Whom a live peer has reached, and whether anybody has reached it. Nodes of the same run do not count as peers.
+ *
+ * @param known the number of peers that the nodes have heard of
+ * @param reached how many of them have accepted a connection or sent a message
+ * @param failures why connections to the other known peers could not be opened
+ * @param silent how many of the other known peers have left messages unanswered for some time
+ * @param wasReached whether another program has reached a node
+ * @param isOverdue whether a reached peer should have connected back by now
+ * @param listen where the first node listens; port 0 if it only connects
+ */
+record Reach(
+        int known,
+        int reached,
+        ImmutableMultiset<DisconnectReason> failures,
+        int silent,
+        boolean wasReached,
+        boolean isOverdue,
+        Address listen) {
+
+    /** The counts, and then the likely cause and the next step if something is wrong. */
+    ImmutableList<String> sentences() {
+        return Answer.of(counts(), outgoingAdvice(), incomingAdvice()).sentences();
+    }
+
+    private String counts() {
+        String outgoing = known == 0
+                ? "This run knows no peer outside this process"
+                : "This run has reached " + reached + " of " + Numbers.counted(known, "known peer") + others();
+        return outgoing + (wasReached ? ", and has been reached by others." : ", and nobody has reached it.");
+    }
+
+    private String others() {
+        List<String> parts = new ArrayList<>();
+        failures.forEachEntry((reason, count) -> parts.add(reason.description() + ": " + count));
+        if (silent > 0) {
+            parts.add("no answer: " + silent);
+        }
+        int untried = known - reached - failures.size() - silent;
+        if (untried > 0) {
+            parts.add("no contact yet: " + untried);
+        }
+        return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
+    }
+
+    private String outgoingAdvice() {
+        String alone = reached == 0 && !wasReached
+                ? "So this run is isolated, and its result says nothing about the group. "
+                : "";
+        if (failures.contains(DisconnectReason.UNRESOLVED)) {
+            return alone + "This machine cannot resolve the host name of a peer. Let the peers use IP addresses.";
+        } else if (silent > 0 || failures.contains(DisconnectReason.TIMED_OUT)) {
+            return alone
+                    + "A silent peer is probably down, or behind a firewall or a home router. Check that it runs, and that its port is open.";
+        } else if (!failures.isEmpty()) {
+            return alone
+                    + "A peer that refuses has probably ended, or listens only on the 127.0.0.1 of another machine. Check that it runs at the listed address.";
+        }
+        return "";
+    }
+
+    private String incomingAdvice() {
+        if (wasReached) {
+            return "";
+        } else if (isOverdue) {
+            return "No peer has connected back to " + listen
+                    + ". If the peers run on other machines, a firewall or a home router (NAT) probably blocks them:"
+                    + " run dsim in their network, or open a port in your firewall and give it with --port."
+                    + " Otherwise, compare their --dialect and, in an election, their --order.";
+        }
+        return known == 0 && listen.host().startsWith("127.")
+                ? "Only programs on this machine can reach " + listen + "; --listen chooses another address."
+                : "";
+    }
+
+    /** The counts for JSON. */
+    Facts facts() {
+        return Facts.of(
+                "reach",
+                "",
+                new Fact("known", "", known),
+                new Fact("reached", "", reached),
+                new Fact("failed", "", failures.size() + silent),
+                new Fact("wasReached", "", wasReached));
+    }
+}

@@ -1,0 +1,37 @@
+package dsim.algorithm.advice;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithm.LiveObserver;
+import java.time.Duration;
+import java.util.Optional;
+
+/** An observer that also helps the user when a live run goes wrong. */
+@FunctionalInterface
+public interface AdvisingObserver extends LiveObserver {
+
+    /**
+     * The other members of a peer's group.
+     *
+     * @param known their addresses, without servers that only list the members
+     * @param connectWithin how soon a member that the peer has reached normally opens a connection to the peer; empty if the members
+     *     need no connection of their own
+     */
+    record Peers(ImmutableSet<Address> known, Optional<Duration> connectWithin) {}
+
+    /** The peers that the nodes know by now. If present, the run reports which of them it has reached, and whether anybody reached it. */
+    default Optional<Peers> peers() {
+        return Optional.empty();
+    }
+
+    /** Complete sentences on what seems wrong by now. Each is printed when it appears, and again in the answer if it still applies. */
+    default ImmutableList<String> warnings() {
+        return ImmutableList.of();
+    }
+
+    /** The arguments of a dsim command that helps after a {@link #failure}. If there are none, dsim suggests a matching server. */
+    default ImmutableList<String> remedy() {
+        return ImmutableList.of();
+    }
+}

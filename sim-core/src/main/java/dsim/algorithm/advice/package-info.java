@@ -1,0 +1,9 @@
+/**
+ * Lets the live commands of dsim's own algorithms explain what has gone wrong.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithm.advice;
+
+import org.jspecify.annotations.NullMarked;
