@@ -60,7 +60,8 @@ public final class Gcd implements AlgorithmProvider {
                                 .flag("any-host", "hosts=any", "accepts members on other hosts")
                                 .sharingHost(config -> config.hosts() == GcdServer.Config.Hosts.ANY)
                                 .options(LiveServer.class)
-                                .scenario(LiveServer::scenario))
+                                .scenario(LiveServer::scenario)
+                                .observer(request -> new OrderConflicts()))
                 .build();
     }
 
@@ -148,8 +149,7 @@ public final class Gcd implements AlgorithmProvider {
                                 .announcingAddress()
                                 .alias("gcd", "gcd")
                                 .model(GroupModel::new)
-                                .observer(request ->
-                                        new LiveBully(request.options().gcd())))
+                                .observer(request -> new LiveBully(request.config(), request.options())))
                 .build();
     }
 

@@ -5,14 +5,16 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
-import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Param;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.gcd.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
+import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -33,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reports the leader that {@code live bully} follows; ends the run if the GCD is unreachable or refuses. */
-final class LiveBully implements LiveObserver {
+final class LiveBully implements AdvisingObserver {
 
     /** Identities that a GCD accepts, drawn for each member. */
     static final String ANY_IDENTITY = "{days: 1..365, su-id: 1000000..9999999}";
@@ -42,6 +44,10 @@ final class LiveBully implements LiveObserver {
     private static final String NONE = "none";
 
     private final Address gcd;
+    private final GcdBullyConfig config;
+    private final boolean hasBirthday;
+    private final ListedMembers members = new ListedMembers();
+    private final OrderConflicts conflicts = new OrderConflicts();
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
 
@@ -52,8 +58,10 @@ final class LiveBully implements LiveObserver {
     private final Multiset<String> received = LinkedHashMultiset.create();
     private boolean isDone;
 
-    LiveBully(Address gcd) {
-        this.gcd = gcd;
+    LiveBully(GcdBullyConfig config, Options options) {
+        this.config = config;
+        this.hasBirthday = options.birthday().isPresent();
+        this.gcd = options.gcd();
         this.failure = Optional.of(LiveClient.noList(gcd));
     }
 
@@ -145,6 +153,8 @@ final class LiveBully implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
+        members.on(event);
+        conflicts.on(event);
         String node = event.node().host();
         String type = GroupMessage.COUNTED.get(event.subject().getClass());
         if (type != null && event.kind() == TraceEvent.Kind.SEND) {
@@ -167,6 +177,24 @@ final class LiveBully implements LiveObserver {
             failure = Optional.of("no GCD at " + gcd + ": " + none.why());
             isDone = event.timeNanos() >= GCD_WITHIN.toNanos();
         }
+    }
+
+    @Override
+    public Optional<String> note() {
+        return hasBirthday && config.order() == IdOrder.LARGEST
+                ? Optional.of(
+                        "the most days to the birthday win; add --order smallest if the fewest days win in your lab")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Peers> peers() {
+        return Optional.of(new Peers(members.addresses(), Optional.of(config.coordinatorWithin())));
+    }
+
+    @Override
+    public ImmutableList<String> warnings() {
+        return conflicts.warnings();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dsim.algorithms.gcd;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Param;
+import dsim.algorithms.election.IdOrder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,6 +11,9 @@ import java.util.Optional;
 record LiveServer(
         @Param(value = "number of members that elect", byDefault = "0", min = "0", max = "200")
         int bots,
+
+        @Param(value = "which identity wins among the bots", byDefault = "largest")
+        IdOrder order,
 
         @Param(value = "number of members that greet", byDefault = "0", min = "0", max = "200")
         int members,
@@ -49,7 +54,9 @@ record LiveServer(
                     .append(bots)
                     .append(", start: {every: 200ms}, identity: ")
                     .append(LiveBully.ANY_IDENTITY)
-                    .append(", params: {inform-latecomers: true}}\n");
+                    .append(", params: {inform-latecomers: true, order: ")
+                    .append(Ascii.toLowerCase(order.name()))
+                    .append("}}\n");
         }
         return "nodes:\n  gcd: {run: gcd, params: {hosts: local, listed: " + listed.build() + "}}\n" + nodes;
     }

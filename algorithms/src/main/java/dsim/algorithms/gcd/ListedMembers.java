@@ -1,0 +1,47 @@
+package dsim.algorithms.gcd;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithms.election.ProcessId;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Collects the members that the received messages of a run list. */
+final class ListedMembers implements TraceSink {
+
+    private final Map<ProcessId, Address> members = new LinkedHashMap<>();
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.DELIVER) {
+            listedIn(event.subject()).forEach((id, address) -> {
+                if (members.size() < KnownMembers.MAX_MEMBERS || members.containsKey(id)) {
+                    members.put(id, address);
+                }
+            });
+        }
+    }
+
+    private static ImmutableMap<ProcessId, Address> listedIn(Object message) {
+        if (message instanceof GroupMessage.Members list) {
+            return list.members();
+        } else if (message instanceof GroupMessage.Election election) {
+            return election.members();
+        } else if (message instanceof GroupMessage.Ok ok) {
+            return ok.members();
+        }
+        return message instanceof GroupMessage.Coordinator coordinator ? coordinator.members() : ImmutableMap.of();
+    }
+
+    ImmutableSet<Address> addresses() {
+        return ImmutableSet.copyOf(members.values());
+    }
+
+    boolean has(Predicate<ProcessId> test) {
+        return members.keySet().stream().anyMatch(test);
+    }
+}

@@ -1,0 +1,146 @@
+package dsim.algorithms.gcd;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
+import dsim.algorithms.election.ElectionObservation.ElectionStarted;
+import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.ElectionObservation.LeaderLost;
+import dsim.algorithms.election.IdOrder;
+import dsim.algorithms.election.ProcessId;
+import dsim.trace.TraceEvent;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Warns if other programs seem to let the opposite identity win. No message names the order, and many dialects do not even name the
+ * sender. So this class looks for the symptoms, which depend on a member's rank in the group.
+ */
+final class OrderConflicts implements AdvisingObserver {
+
+    /** A single announcement of a lower member may only have crossed the announcement of the leader. */
+    private static final int CONTESTS_MIN = 2;
+
+    private final ListedMembers listed = new ListedMembers();
+    private final Map<Address, Symptoms> members = new LinkedHashMap<>();
+
+    @Override
+    public void on(TraceEvent event) {
+        listed.on(event);
+        if (event.subject() instanceof Joined joined) {
+            members.computeIfAbsent(event.node(), node -> new Symptoms(node.host(), joined.self(), joined.order()));
+        }
+        Symptoms member = members.get(event.node());
+        if (member != null && event.kind() == TraceEvent.Kind.DELIVER) {
+            member.onMessage(event.subject());
+        } else if (member != null && event.subject() instanceof ElectionObservation observation) {
+            member.onObservation(observation);
+        }
+    }
+
+    @Override
+    public ImmutableList<String> warnings() {
+        return members.values().stream()
+                .flatMap(member -> member.warning().stream())
+                .limit(1)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** What one member of this run has experienced. */
+    private final class Symptoms {
+
+        private final String name;
+        private final ProcessId self;
+        private final IdOrder order;
+        private boolean leads;
+
+        /** Whether a lower member has announced itself since the last election began. */
+        private boolean isContested;
+
+        /** The number of elections in a row that followed such an announcement. */
+        private int contests;
+
+        private boolean isAskedFromAbove;
+        private boolean hasWaitedInVain;
+        private boolean isLeaderGuessed;
+        private Optional<ProcessId> lostLeader = Optional.empty();
+        private boolean followsLostLeader;
+
+        Symptoms(String name, ProcessId self, IdOrder order) {
+            this.name = name;
+            this.self = self;
+            this.order = order;
+        }
+
+        private boolean isBelow(ProcessId other) {
+            return order.isAbove(self, other);
+        }
+
+        void onMessage(Object message) {
+            if (message instanceof GroupMessage.Coordinator announcement) {
+                isContested |= announcement.leader().map(this::isBelow).orElse(leads);
+                isLeaderGuessed = announcement.leader().isEmpty();
+            } else if (message instanceof GroupMessage.Election election) {
+                isAskedFromAbove |= election.from()
+                        .map(sender -> order.isAbove(sender, self))
+                        .orElseGet(() -> !listed.has(this::isBelow));
+            } else if (message instanceof GroupMessage.ProbeAnswer) {
+                lostLeader = Optional.empty();
+                followsLostLeader = false;
+            }
+        }
+
+        void onObservation(ElectionObservation observation) {
+            leads = observation instanceof BecameLeader;
+            if (observation instanceof ElectionStarted) {
+                countContest();
+            } else if (observation instanceof ElectionRestarted) {
+                countContest();
+                hasWaitedInVain = true;
+            } else if (observation instanceof LeaderLost lost) {
+                lostLeader = Optional.of(lost.leader());
+            } else if (observation instanceof AcceptedLeader follows) {
+                isContested = false;
+                contests = 0;
+                hasWaitedInVain = false;
+                followsLostLeader = lostLeader.equals(Optional.of(follows.leader()));
+            } else if (leads) {
+                hasWaitedInVain = false;
+                followsLostLeader = false;
+            }
+        }
+
+        private void countContest() {
+            contests = isContested ? contests + 1 : 0;
+            isContested = false;
+        }
+
+        Optional<String> warning() {
+            String opposite = order == IdOrder.LARGEST ? "smallest" : "largest";
+            return symptom()
+                    .map(symptom -> symptom + " the " + opposite
+                            + " identity win. All members need the same order: use --order " + opposite
+                            + " here, or start the others with --order " + Ascii.toLowerCase(order.name()) + ".");
+        }
+
+        private Optional<String> symptom() {
+            if (contests >= CONTESTS_MIN) {
+                return Optional.of("The group disagrees: a member that should lose to " + name
+                        + " keeps announcing itself. It probably lets");
+            } else if (isAskedFromAbove && hasWaitedInVain) {
+                return Optional.of("The election does not end: a member that should beat " + name
+                        + " waits for it. That member probably lets");
+            } else if (followsLostLeader && isLeaderGuessed && listed.has(this::isBelow)) {
+                return Optional.of("The announcement names no leader, and the member that " + name
+                        + " follows does not confirm that it leads. Either it ignores probes, or it lets");
+            }
+            return Optional.empty();
+        }
+    }
+}
