@@ -66,11 +66,10 @@ public final class Chord implements AlgorithmProvider {
                 .narrator(ChordNarration.SENTENCES)
                 .live(
                         "chord-put",
-                        "Stores the rows of a CSV file through a node",
+                        "Stores a key and a value, or a CSV file, through a node",
                         mode -> mode.scenario(
                                         none -> "nodes: {client: {run: chord-store, params: {transport: stream}}}")
-                                .observer(request ->
-                                        new LiveChord(request.config().node())))
+                                .observer(request -> LiveChord.storing(request.config())))
                 .revision(3, "a last row is stored although it ends with an empty cell and no line break")
                 .build();
     }
@@ -90,16 +89,14 @@ public final class Chord implements AlgorithmProvider {
                         "Asks a node for the value of a key",
                         mode -> mode.scenario(
                                         none -> "nodes: {client: {run: chord-query, params: {transport: stream}}}")
-                                .observer(request ->
-                                        new LiveChord(request.config().node())))
+                                .observer(request -> LiveChord.asking(request.config())))
                 .live(
                         "chord-remove",
                         "Removes the value of a key through a node",
                         mode -> mode.scenario(
                                         none -> "nodes: {client: {run: chord-query, params: {remove: true, transport:"
                                                 + " stream}}}")
-                                .observer(request ->
-                                        new LiveChord(request.config().node())))
+                                .observer(request -> LiveChord.asking(request.config())))
                 .build();
     }
 

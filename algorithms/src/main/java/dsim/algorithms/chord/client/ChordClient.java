@@ -1,6 +1,7 @@
 package dsim.algorithms.chord.client;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Sends requests to a Chord node, some at a time, and counts the answers. */
@@ -40,16 +42,42 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
             @Param(value = "a node of the ring", byDefault = "n1", position = 1)
             Address node,
 
-            @Param(value = "a CSV file with a line of column names", position = 2, file = true)
-            CsvTable table,
+            @Param(
+                    value = "a CSV file with a line of column names, or a key if a value follows",
+                    position = 2,
+                    file = true,
+                    label = "FILE|KEY")
+            Optional<CsvTable> table,
 
-            WireFormat format) {}
+            @Param(value = "a single key to store, instead of a table", position = 2, label = "KEY")
+            Optional<String> key,
+
+            @Param(value = "the value of the key", position = 3, label = "VALUE")
+            Optional<String> value,
+
+            WireFormat format) {
+
+        public StoreConfig {
+            if (table.isPresent() == key.isPresent() || key.isPresent() != value.isPresent()) {
+                throw new IllegalArgumentException("give either a table, or a key and a value");
+            }
+        }
+
+        /** The named cells of each entry, by key. */
+        ImmutableMap<String, ImmutableMap<String, String>> rows() {
+            return table.map(CsvTable::rows)
+                    .orElseGet(() -> ImmutableMap.of(key.orElseThrow(), ImmutableMap.of("value", value.orElseThrow())));
+        }
+    }
 
     public record QueryConfig(
             @Param(value = "a node of the ring", byDefault = "n1", position = 1)
             Address node,
 
-            @Param(value = "key of a row, which consists of its first and its fourth cell", position = 2, label = "KEY")
+            @Param(
+                    value = "the key; in a wide table, the first and the fourth cell of a row",
+                    position = 2,
+                    label = "KEY")
             String key,
 
             @Param(value = "remove the value", byDefault = "false")
@@ -100,7 +128,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
 
     public static ChordClient storing(GroupContext<StoreConfig> group, Context<ChordMessage, Timer> context) {
         StoreConfig config = group.config();
-        ImmutableList<Entry> entries = config.table().rows().entrySet().stream()
+        ImmutableList<Entry> entries = config.rows().entrySet().stream()
                 .map(row -> Entry.of(row.getKey(), row.getValue()))
                 .collect(ImmutableList.toImmutableList());
         List<ImmutableList<Entry>> batches =

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rows of a CSV file (RFC 4180) by the key that the course prescribes: the first column followed directly by the fourth. Of rows
- * with the same key the last one counts.
+ * The rows of a CSV file (RFC 4180) by their keys. With four or more columns, the key is the first cell followed directly by the
+ * fourth, as the course prescribes. With two or three columns, it is the first cell. Of rows with the same key the last one counts.
  *
  * @param text the file, so that two tables are equal if they say the same
  * @param rows the other columns of each row by their names, by key
@@ -22,7 +22,7 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
 
     private static final int FIRST = 0;
     static final int FOURTH = 3;
-    static final String TOO_NARROW = "at least four columns are needed: the key is the first and the fourth";
+    static final String TOO_NARROW = "expected columns for a key and a value: begin with the line 'key,value'";
 
     /**
      * Converts a user's table to the text that {@link #parse} reads.
@@ -30,7 +30,7 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
      * @throws IllegalArgumentException with the line if a row is not well formed
      */
     public static CleanTable clean(String text) {
-        return KeyedRows.clean(text);
+        return KeyValueRows.clean(text).orElseGet(() -> KeyedRows.clean(text));
     }
 
     /**
@@ -43,7 +43,7 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
     }
 
     private static ImmutableMap<String, ImmutableMap<String, String>> rows(List<TableRow> lines) {
-        if (lines.isEmpty() || lines.get(0).cells().size() <= FOURTH) {
+        if (lines.isEmpty() || lines.get(0).cells().size() < 2) {
             throw new TableException(1, TOO_NARROW);
         }
         ImmutableList<String> names = lines.get(0).cells();
@@ -59,7 +59,7 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
                     others.put(names.get(column), cells.get(column));
                 }
             }
-            rows.put(cells.get(FIRST) + cells.get(FOURTH), ImmutableMap.copyOf(others));
+            rows.put(cells.get(FIRST) + lines.get(i).cell(FOURTH), ImmutableMap.copyOf(others));
         }
         return ImmutableMap.copyOf(rows);
     }

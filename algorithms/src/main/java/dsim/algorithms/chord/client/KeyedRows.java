@@ -164,7 +164,7 @@ final class KeyedRows {
     }
 
     /** Names under which no cell replaces another. */
-    private static List<String> distinct(List<String> names) {
+    static List<String> distinct(List<String> names) {
         Set<String> seen = new LinkedHashSet<>();
         List<String> distinct = new ArrayList<>();
         for (String name : names) {
@@ -174,7 +174,7 @@ final class KeyedRows {
         return distinct;
     }
 
-    private static String line(List<String> cells) {
+    static String line(List<String> cells) {
         return cells.stream()
                 .map(cell ->
                         CharMatcher.anyOf(",\"\r\n").matchesAnyOf(cell) ? '"' + cell.replace("\"", "\"\"") + '"' : cell)

@@ -3,13 +3,14 @@ package dsim.algorithms.chord.client;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
-import dsim.algorithm.LiveObserver;
 import dsim.algorithm.ProgressListener;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Progress;
 import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.chord.wire.WireFormat;
 import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -19,23 +20,41 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Ends a client's run with its answers, or with the reason why there are none. */
-public final class LiveChord implements LiveObserver {
+public final class LiveChord implements AdvisingObserver {
+
+    private static final int KEYS_SHOWN = 3;
 
     private final Address node;
+    private final WireFormat format;
+    private final ImmutableList<String> storedKeys;
     private Progress progress = new Progress(0, 0, 1);
     private Optional<Answered> answer = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private boolean isMisunderstood;
 
-    /**
-     * Follows a client.
-     *
-     * @param node the node that it asks
-     */
-    public LiveChord(Address node) {
+    private LiveChord(Address node, WireFormat format, ImmutableList<String> storedKeys) {
         this.node = node;
+        this.format = format;
+        this.storedKeys = storedKeys;
+    }
+
+    public static LiveChord storing(ChordClient.StoreConfig config) {
+        return new LiveChord(
+                config.node(), config.format(), config.rows().keySet().asList());
+    }
+
+    public static LiveChord asking(ChordClient.QueryConfig config) {
+        return new LiveChord(config.node(), config.format(), ImmutableList.of());
+    }
+
+    @Override
+    public ImmutableList<String> remedy() {
+        return failure.isEmpty() || isMisunderstood || format.isOfCourse()
+                ? ImmutableList.of()
+                : ImmutableList.of("live", "chord", "--port", Integer.toString(node.port()));
     }
 
     @Override
@@ -93,7 +112,16 @@ public final class LiveChord implements LiveObserver {
 
     private Answer shortAnswer() {
         if (progress.keys() != 1) {
-            return Answer.of("The ring has answered for " + Numbers.counted(progress.keys(), "key") + ".");
+            return Answer.of(
+                    "The ring has answered for " + Numbers.counted(progress.keys(), "key") + ".",
+                    storedKeys.isEmpty()
+                            ? ""
+                            : "With 'live chord-get', you can ask any node for a key such as "
+                                    + storedKeys.stream()
+                                            .limit(KEYS_SHOWN)
+                                            .map(key -> "'" + key + "'")
+                                            .collect(Collectors.joining(" or "))
+                                    + ".");
         }
         return answer.flatMap(one -> one.answer()
                         .owner()

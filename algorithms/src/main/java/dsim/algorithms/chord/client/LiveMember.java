@@ -1,23 +1,31 @@
 package dsim.algorithms.chord.client;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithm.LiveObserver;
+import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.chord.metrics.ChordNarration;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Ends the run of a node that no other node can reach. A node that is to join a ring has failed until it has joined. */
-public final class LiveMember implements LiveObserver {
+public final class LiveMember implements AdvisingObserver {
 
     private final ChordConfig config;
     private Optional<String> failure = Optional.empty();
     private Optional<Linked> latest = Optional.empty();
+    private Optional<Fingers> fingers = Optional.empty();
     private boolean hasJoined;
 
     public LiveMember(ChordConfig config) {
@@ -28,6 +36,8 @@ public final class LiveMember implements LiveObserver {
     public void on(TraceEvent event) {
         if (event.subject() instanceof Linked links) {
             latest = Optional.of(links);
+        } else if (event.subject() instanceof Fingers changed) {
+            fingers = Optional.of(changed);
         }
         if (event.subject() instanceof Unreachable unreachable) {
             failure = Optional.of(unreachable.reason());
@@ -41,9 +51,23 @@ public final class LiveMember implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(
-                Answer.of(latest.map(links -> "At the end, " + ChordNarration.linked("the node", links) + ".")
-                        .orElse("")));
+        Answer answer = Answer.of(latest.map(links -> "At the end, " + ChordNarration.linked("the node", links) + ".")
+                .orElse(""));
+        return fingers.map(known -> FingerTable.of(known, config.format().space()))
+                .map(table -> ImmutableList.<Section>of(table, answer.showing(table)))
+                .orElse(ImmutableList.of(answer));
+    }
+
+    @Override
+    public Optional<Peers> peers() {
+        List<Peer> members = new ArrayList<>();
+        latest.flatMap(Linked::predecessor).ifPresent(members::add);
+        latest.map(Linked::successors).ifPresent(members::addAll);
+        fingers.map(Fingers::fingers).ifPresent(members::addAll);
+        return Optional.of(new Peers(
+                Stream.concat(config.join().stream(), members.stream().map(Peer::address))
+                        .collect(ImmutableSet.toImmutableSet()),
+                Optional.empty()));
     }
 
     @Override

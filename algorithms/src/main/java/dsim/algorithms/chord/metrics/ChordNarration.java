@@ -2,6 +2,7 @@ package dsim.algorithms.chord.metrics;
 
 import dsim.algorithm.Sentences;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Joined;
 import dsim.algorithms.chord.protocol.ChordObservation.Left;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
@@ -19,6 +20,14 @@ public final class ChordNarration {
 
     public static final Sentences SENTENCES = new Sentences()
             .on(Linked.class, ChordNarration::linked)
+            .on(
+                    Fingers.class,
+                    (node, table) -> table.fingers().isEmpty()
+                            ? ""
+                            : node + " (" + table.self() + ") has fingers "
+                                    + table.fingers().stream()
+                                            .map(finger -> name(finger) + " (" + finger + ")")
+                                            .collect(Collectors.joining(", ")))
             .on(
                     LookedUp.class,
                     (node, lookup) -> node + " finds that "

@@ -1,0 +1,140 @@
+package dsim.algorithms.chord.client;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.document.Numbers;
+import dsim.reports.table.Cells;
+import dsim.reports.table.CleanTable;
+import dsim.reports.table.Separator;
+import dsim.reports.table.TableException;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TableRows;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Brings a user's table of two or three columns into the form of a {@link CsvTable}. One column contains the keys. */
+final class KeyValueRows {
+
+    private KeyValueRows() {}
+
+    /** The clean table; empty if the text is wider or has only one column. */
+    static Optional<CleanTable> clean(String text) {
+        String lines = text.replaceAll("\r\n?", "\n");
+        Separator separator = Stream.of(
+                        Separator.TAB,
+                        Separator.SEMICOLON,
+                        Separator.COMMA,
+                        Separator.BAR,
+                        Separator.GAPS,
+                        Separator.BLANKS)
+                .filter(each -> TableRow.usualSize(sample(lines, each)) > 1)
+                .max(Comparator.comparing((Separator each) -> header(sample(lines, each)) >= 0)
+                        .thenComparing(each -> each != Separator.BLANKS)
+                        .thenComparing(each -> TableRow.usualSize(sample(lines, each))))
+                .orElse(Separator.COMMA);
+        return isNarrow(sample(lines, separator))
+                ? Optional.of(written(content(TableRows.of(lines, separator))))
+                : Optional.empty();
+    }
+
+    private static List<TableRow> sample(String text, Separator separator) {
+        return content(TableRows.sample(text, separator));
+    }
+
+    /** The rows without comments and the rules of Markdown. A row with a key and a value is never a comment. */
+    private static List<TableRow> content(Iterable<TableRow> rows) {
+        return ImmutableList.copyOf(rows).stream()
+                .filter(row -> row.count(cell -> cell.matches(":?---+:?")) < row.filled())
+                .filter(row -> row.width() > 1 || !row.cell(0).startsWith("#"))
+                .toList();
+    }
+
+    /** The position of the row that names the columns, or -1. Only titles may stand above it, unless it names both columns. */
+    private static int header(List<TableRow> rows) {
+        int first = Iterables.indexOf(rows, row -> row.filled() > 1);
+        return first >= 0
+                        && (rows.get(first).has(KeyValueRows::isKey)
+                                || rows.get(first).has(KeyValueRows::isValue))
+                ? first
+                : Iterables.indexOf(rows, row -> row.has(KeyValueRows::isKey) && row.has(KeyValueRows::isValue));
+    }
+
+    private static boolean isKey(String name) {
+        return Cells.key(name).matches("keys?|(player)?id");
+    }
+
+    private static boolean isValue(String name) {
+        return Cells.key(name).matches("values?");
+    }
+
+    private static boolean isNarrow(List<TableRow> rows) {
+        int header = header(rows);
+        if (header >= 0
+                && 2
+                                * rows.stream()
+                                        .filter(row -> row.filled() > CsvTable.FOURTH)
+                                        .count()
+                        < rows.size()) {
+            return rows.get(header).filled() <= CsvTable.FOURTH;
+        }
+        return !rows.isEmpty()
+                && rows.stream()
+                        .allMatch(row -> row.cells().size() > 1 && row.cells().size() <= CsvTable.FOURTH);
+    }
+
+    /** The named columns, with the column of the keys first. */
+    private static List<Integer> columns(List<String> names) {
+        Comparator<String> keysFirst = Comparator.comparing(
+                        (String name) -> !Cells.key(name).equals("key"))
+                .thenComparing(name -> !isKey(name))
+                .thenComparing(KeyValueRows::isValue);
+        return IntStream.range(0, names.size())
+                .boxed()
+                .filter(column -> !names.get(column).isEmpty())
+                .sorted(Comparator.comparing(names::get, keysFirst))
+                .toList();
+    }
+
+    /** If the first line has none of the usual names, it is stored like the other lines, so that no entry is lost. */
+    private static CleanTable written(List<TableRow> all) {
+        int header = header(all);
+        List<String> names = header >= 0
+                ? all.get(header).cells()
+                : List.of("key", "value", "value").subList(0, all.get(0).cells().size());
+        List<TableRow> rows = all.stream()
+                .skip(header + 1L)
+                .filter(row -> !row.cells().equals(names))
+                .toList();
+        List<Integer> columns = columns(names);
+        int width = Collections.max(columns) + 1;
+        StringBuilder csv = new StringBuilder(KeyedRows.line(KeyedRows.distinct(Lists.transform(columns, names::get))));
+        Set<String> keys = new HashSet<>();
+        for (TableRow row : rows) {
+            if (row.width() > width || row.cells().size() < width) {
+                throw new TableException(
+                        row.line(),
+                        Numbers.counted(row.cells().size(), "column") + ", not " + width
+                                + ": give each row a key and a value, and put quotes around a cell that contains the separator");
+            } else if (row.cell(columns.get(0)).isEmpty()) {
+                throw new TableException(row.line(), "the key is missing");
+            }
+            keys.add(row.cell(columns.get(0)));
+            csv.append(KeyedRows.line(Lists.transform(columns, row::cell)));
+        }
+        return new CleanTable(
+                csv.toString(),
+                Numbers.counted(rows.size(), "row") + " with " + Numbers.counted(keys.size(), "key") + " in column "
+                        + (columns.get(0) + 1)
+                        + (header < 0
+                                ? "; the first line is stored too, because it names no column 'key' or 'value'"
+                                : "")
+                        + (header > 0 ? "; " + Numbers.counted(header, "line") + " above the table skipped" : ""));
+    }
+}
