@@ -13,7 +13,7 @@ public record PeerConfig(
         @Param(value = "node implementation to emulate", byDefault = "core")
         NodeProfile family,
 
-        @Param(value = "chain to serve: main to height 4312, regtest to 351", byDefault = "main")
+        @Param(value = "chain to serve: main to height 4312, regtest to 351 or, extended, to 10000", byDefault = "main")
         ServedBlocks network,
 
         @Param(value = "initial height of the chain", absent = "all", min = "0", max = "4312")

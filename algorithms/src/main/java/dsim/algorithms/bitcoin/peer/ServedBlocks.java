@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
-/** The real chains that nodes can serve. Text files beside them document their sources. */
+/** The chains that nodes can serve. Text files beside them document their sources. */
 @SuppressWarnings("ImmutableEnumChecker") // the blocks are read once
 public enum ServedBlocks {
 
@@ -25,7 +25,9 @@ public enum ServedBlocks {
     /**
      * Heights 0 to 351 of a regtest chain without witness commitments, as in the first years; block 151 has 6 transactions.
      */
-    REGTEST_PRESEGWIT(BitcoinNetwork.REGTEST, 351);
+    REGTEST_PRESEGWIT(BitcoinNetwork.REGTEST, 351),
+    /** The chain {@link #REGTEST} with {@link MinedBlocks} up to height 10,000, so that each student number has a block. */
+    REGTEST_EXTENDED(BitcoinNetwork.REGTEST, 10_000);
 
     private final BitcoinNetwork network;
     private final int heightMax;
@@ -37,6 +39,9 @@ public enum ServedBlocks {
     }
 
     private ImmutableList<Block> read() {
+        if (this == REGTEST_EXTENDED) {
+            return MinedBlocks.extend(REGTEST.blocks.get(), heightMax);
+        }
         String resource = this + ".blk.gz";
         try (InputStream packed = Objects.requireNonNull(ServedBlocks.class.getResourceAsStream(resource), resource)) {
             return BlockFile.of(new GZIPInputStream(packed).readAllBytes()).blocks();

@@ -1,15 +1,22 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithms.bitcoin.chain.Amount;
+import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
+import dsim.algorithms.bitcoin.chain.Transaction;
+import dsim.algorithms.bitcoin.chain.TxOut;
 import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.algorithms.bitcoin.tamper.Tampering;
+import dsim.algorithms.bitcoin.validation.ChainContext;
 import dsim.algorithms.bitcoin.validation.Validation;
 import dsim.document.Column;
 import dsim.document.Numbers;
 import dsim.document.Table;
+import dsim.document.Value;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The block before and after the change, and the verdict of nodes on it, in a few lines. */
 final class BlockAnswer {
@@ -17,7 +24,63 @@ final class BlockAnswer {
     /** Digits that are shown of each end of a hash. */
     private static final int DIGITS = 10;
 
+    private static final int TRANSACTIONS_SHOWN = 6;
+
     private BlockAnswer() {}
+
+    /** Warns that a block is not the main network's block of its height; empty for the main network. */
+    static String origin(BitcoinNetwork network) {
+        return network == BitcoinNetwork.MAIN
+                ? ""
+                : "This is a test block of " + network + ", not a block of the main network.";
+    }
+
+    /** Explains why a late block of regtest pays its miner nothing; empty for other outputs. */
+    static String worthless(TxOut output, ChainContext context) {
+        return output.value() == 0 && context.network().subsidy(context.height().orElse(0)) == 0
+                ? "The miner's reward has been halved to 0 by this height."
+                : "";
+    }
+
+    /** One line for each of the first transactions, or for all of them. */
+    static Table transactions(Block block, boolean showsAll) {
+        ImmutableList<Transaction> all = block.transactions();
+        int shown = showsAll ? all.size() : Math.min(all.size(), TRANSACTIONS_SHOWN);
+        return Table.of(
+                        "",
+                        shown == all.size() ? "Transactions" : "The first " + shown + " transactions (--all lists all)",
+                        IntStream.range(0, shown).boxed().toList())
+                .numbers("", "index", index -> index)
+                .words("", "id", index -> ends(all.get(index).txid()))
+                .words(
+                        "",
+                        "inputs",
+                        index -> all.get(index).isCoinbase()
+                                ? "coinbase"
+                                : Integer.toString(all.get(index).inputs().size()))
+                .numbers("", "outputs", index -> all.get(index).outputs().size())
+                .with(
+                        Column.numbers("", "value", "BTC"),
+                        index -> new Value.Quantity(
+                                all.get(index).outputs().stream()
+                                                .mapToDouble(TxOut::value)
+                                                .sum()
+                                        / Amount.COIN,
+                                8,
+                                "BTC"))
+                .build();
+    }
+
+    /** Why nodes reject the mere change, if they accept the block once the forger has repaired its header; else empty. */
+    static String beforeRepairs(TamperedBlock it) {
+        return it.validations().stream()
+                .filter(step -> it.last().isValid() && !step.isValid())
+                .findFirst()
+                .map(step ->
+                        "With its old header, nodes reject the changed block, because the merkle root no longer matches ("
+                                + step.reasons().get(0).rejectName() + "). So dsim has repaired the header.")
+                .orElse("");
+    }
 
     /** The fields that depend on the changed output, from the payee to the rules that nodes check. */
     static Table beforeAndAfter(TamperedBlock it, Validation original, List<String> payees) {

@@ -164,19 +164,27 @@ final class BlockReport {
     private Answer answer(Optional<TamperedBlock> tampered, String summary) {
         String verdict = Ascii.toUpperCase(summary.charAt(0)) + summary.substring(1) + ".";
         if (tampered.isEmpty() || !validation.isValid()) {
-            return Answer.of().showing(blockFacts());
+            return Answer.of(BlockAnswer.origin(network())).showing(blockFacts(), shortTransactions());
         }
         TamperedBlock it = tampered.get();
         Redirection change = it.tampering().redirection();
         Answer answer = Answer.of(
+                BlockAnswer.origin(network()),
                 "The original block is valid" + unchecked(validation) + ".",
                 "The change redirects "
                         + Amount.inBitcoins(output(block, change).value()) + " BTC, output " + change.output()
                         + " of transaction " + change.transaction() + ".",
+                BlockAnswer.worthless(output(block, change), context),
+                BlockAnswer.beforeRepairs(it),
                 BlockAnswer.proofOfWork(it),
                 it.last().isValid() ? verdict : BlockAnswer.rejection(it.last()));
-        Answer shown = answer.showing(Facts.of("", "", new Fact("", "hash", block.hash())), beforeAndAfter(it));
+        Answer shown = answer.showing(
+                Facts.of("", "", new Fact("", "hash", block.hash())), shortTransactions(), beforeAndAfter(it));
         return reactions.map(shown::showing).orElse(shown);
+    }
+
+    private Table shortTransactions() {
+        return BlockAnswer.transactions(block, options.all());
     }
 
     private Table beforeAndAfter(TamperedBlock it) {

@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.LiveObserver;
 import dsim.algorithm.ProgressListener;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.OutPoint;
 import dsim.algorithms.bitcoin.chain.TxIn;
@@ -18,6 +18,7 @@ import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
 import dsim.algorithms.bitcoin.client.Failure;
 import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
+import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.validation.ChainContext;
 import dsim.algorithms.bitcoin.validation.Coin;
 import dsim.algorithms.bitcoin.validation.Coins;
@@ -45,7 +46,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /** Reports on a block that a client fetches, and on the reactions of peers to the tampered block. */
-public final class FetchReport implements LiveObserver {
+public final class FetchReport implements AdvisingObserver {
 
     private final BlockOptions options;
     private final BitcoinNetwork network;
@@ -177,6 +178,28 @@ public final class FetchReport implements LiveObserver {
                 .map(name -> ". If it is a node of " + name + ", give --network " + name)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The server that has the block, if a peer was missing or its chain was too short. */
+    @Override
+    public ImmutableList<String> remedy() {
+        int height = options.wantedHeight().orElse(0);
+        Optional<PeerFailed> replaceable = failures.stream()
+                .filter(failed -> failed.failure() == Failure.TOO_SHORT || failed.failure() == Failure.REFUSED)
+                .findFirst();
+        boolean acceptsRegtest =
+                !options.saveBlocks() && options.network().orElse(BitcoinNetwork.REGTEST) == BitcoinNetwork.REGTEST;
+        if (replaceable.isEmpty() || !acceptsRegtest || height > ServedBlocks.REGTEST_EXTENDED.heightMax()) {
+            return ImmutableList.of();
+        }
+        ImmutableList.Builder<String> serve = ImmutableList.<String>builder()
+                .add(
+                        "serve",
+                        "bitcoin",
+                        "--port",
+                        Integer.toString(replaceable.get().peer().port()));
+        options.network().ifPresent(regtest -> serve.add("--network", regtest.toString()));
+        return (height > ServedBlocks.REGTEST.heightMax() ? serve.add("--extend") : serve).build();
     }
 
     private Optional<String> shortage(Fetched block) {

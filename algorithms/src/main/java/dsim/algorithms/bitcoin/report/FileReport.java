@@ -56,10 +56,11 @@ public final class FileReport {
     }
 
     private static byte[] shipped(BlockOptions options) {
-        ServedBlocks served = options.network().equals(Optional.of(BitcoinNetwork.REGTEST))
-                ? ServedBlocks.REGTEST
-                : ServedBlocks.MAIN;
         int height = options.wantedHeight().orElse(options.index().orElse(0));
+        ServedBlocks regtest =
+                height > ServedBlocks.REGTEST.heightMax() ? ServedBlocks.REGTEST_EXTENDED : ServedBlocks.REGTEST;
+        ServedBlocks served =
+                options.network().equals(Optional.of(BitcoinNetwork.REGTEST)) ? regtest : ServedBlocks.MAIN;
         return BlockFile.bytes(served.network(), served.atLeastTo(Math.min(height, served.heightMax())));
     }
 
