@@ -7,6 +7,7 @@ import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -84,10 +85,12 @@ public final class Clocks implements AlgorithmProvider {
                 .live(
                         "berkeley-node",
                         "Runs a node of a group that elects its master",
-                        mode -> mode.observer(request -> new LiveClock(
-                                request.config().members().map(all -> "no round with another node"),
-                                true,
-                                Optional.empty())))
+                        mode -> mode.listeningAtOneOf(config -> config.members().orElse(ImmutableList.of()))
+                                .observer(request -> new LiveClock(
+                                                request.config().members().map(all -> "no round with another node"),
+                                                true,
+                                                Optional.empty())
+                                        .among(request.config().members().orElse(ImmutableList.of()))))
                 .build();
     }
 
@@ -104,7 +107,8 @@ public final class Clocks implements AlgorithmProvider {
                         "Synchronizes the clocks of slaves",
                         mode -> mode.port(config -> MASTER_PORT)
                                 .options(LiveClock.CourseOptions.class)
-                                .scenario(LiveClock.CourseOptions::master))
+                                .scenario(LiveClock.CourseOptions::master)
+                                .observer(request -> new LiveMaster()))
                 .build();
     }
 
@@ -122,10 +126,13 @@ public final class Clocks implements AlgorithmProvider {
                         mode -> mode.options(LiveClock.CourseOptions.class)
                                 .scenario(LiveClock.CourseOptions::slave)
                                 .observer(request -> new LiveClock(
-                                        Optional.of("no correction from "
-                                                + request.config().master()),
-                                        true,
-                                        Optional.of(request.config().format().zone()))))
+                                                Optional.of("no correction from "
+                                                        + request.config().master()),
+                                                true,
+                                                Optional.of(request.config()
+                                                        .format()
+                                                        .zone()))
+                                        .among(List.of(request.config().master()))))
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package dsim.algorithms.gossip.lab;
 
+import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithms.gossip.lab.LabMessage.Form;
 import dsim.algorithms.gossip.lab.LabMessage.Say;
@@ -28,7 +29,8 @@ public final class Lab {
                 .live(
                         "gossip-seed",
                         "runs a seed of a gossip network, also for published programs",
-                        mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}"))
+                        mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}")
+                                .listeningAtOneOf(config -> config.seeds().orElse(ImmutableList.of())))
                 .build();
     }
 
@@ -61,7 +63,7 @@ public final class Lab {
                         mode -> mode.options(LivePeers.Options.class)
                                 .scenario(LivePeers.Options::scenario)
                                 .announcingAddress()
-                                .observer(request -> new LivePeers()))
+                                .observer(request -> new LivePeers(request.config())))
                 .build();
     }
 }

@@ -1,31 +1,47 @@
 package dsim.algorithms.gossip.lab;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import dsim.algorithm.LiveObserver;
+import dsim.actor.Address;
 import dsim.algorithm.Param;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reports the neighbours of {@code live gossip-peer}. The run fails if no peer joins. */
-final class LivePeers implements LiveObserver {
+final class LivePeers implements AdvisingObserver {
 
     private static final int NAMES_MAX = 5;
 
+    /** A little more than the 13 s between the liveness requests of the lab. */
+    private static final Duration CONNECT_WITHIN = Duration.ofSeconds(15);
+
     private final SetMultimap<String, String> neighbours = LinkedHashMultimap.create();
     private final Set<String> joined = new LinkedHashSet<>();
+    private final LabPeer.Config config;
+    private final Set<Address> known = new LinkedHashSet<>();
+    private final Set<String> dead = new LinkedHashSet<>();
+    private final Set<Address> answeringSeeds = new HashSet<>();
     private long received;
     private String cause = "";
+
+    LivePeers(LabPeer.Config config) {
+        this.config = config;
+    }
 
     record Options(
             @Param(value = "number of peers", byDefault = "1", min = "1", max = "1000")
@@ -44,16 +60,40 @@ final class LivePeers implements LiveObserver {
         if (event.subject() instanceof Joined) {
             joined.add(peer);
         } else if (event.subject() instanceof GossipObservation.NeighboursAdded added) {
+            added.neighbours().forEach(neighbour -> known.add(neighbour.address()));
             added.neighbours()
                     .forEach(neighbour ->
                             neighbours.put(peer, neighbour.address().name()));
-        } else if (event.subject() instanceof GossipObservation.DeclaredDead dead) {
-            neighbours.remove(peer, dead.neighbour().address().name());
+        } else if (event.subject() instanceof GossipObservation.DeclaredDead report) {
+            neighbours.remove(peer, report.neighbour().address().name());
+            dead.add(report.neighbour().address().name());
+        } else if (event.subject() instanceof LabObservation.ListReceived list) {
+            answeringSeeds.add(list.seed());
+            known.addAll(list.peers());
         } else if (event.subject() instanceof LabObservation.GossipReceived) {
             received++;
         } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Unknown) {
             cause = " with a list. " + event.peer().host() + " answers in another dialect: try another --dialect";
         }
+    }
+
+    /** A neighbour connects for its next liveness request at the latest, unless its dialect keeps connections open. */
+    @Override
+    public Optional<Peers> peers() {
+        return Optional.of(new Peers(
+                ImmutableSet.copyOf(known),
+                config.dialect().has(Dialect.Habit.KEEPS_CONNECTIONS)
+                        ? Optional.empty()
+                        : Optional.of(CONNECT_WITHIN)));
+    }
+
+    @Override
+    public ImmutableList<String> remedy() {
+        return config.bootstrap().seeds().stream()
+                .filter(seed -> cause.isEmpty() && !answeringSeeds.contains(seed))
+                .findFirst()
+                .map(seed -> ImmutableList.of("live", "gossip-seed", "--listen", seed.toString()))
+                .orElse(ImmutableList.of());
     }
 
     @Override
@@ -68,13 +108,20 @@ final class LivePeers implements LiveObserver {
                 ? ImmutableList.of()
                 : ImmutableList.of(Answer.of(
                         messages,
+                        dead.isEmpty()
+                                ? ""
+                                : "It has reported " + Numbers.counted(dead.size(), "dead peer") + listed(dead),
                         joined.size() == 1 ? neighboursOf(joined.iterator().next()) : degrees()));
     }
 
     private String neighboursOf(String peer) {
         Set<String> names = neighbours.get(peer);
-        return "At the end, " + peer + " has " + Numbers.counted(names.size(), "neighbour")
-                + (names.isEmpty() ? "" : ": ") + String.join(", ", Iterables.limit(names, NAMES_MAX))
+        return "At the end, " + peer + " has " + Numbers.counted(names.size(), "neighbour") + listed(names);
+    }
+
+    private static String listed(Set<String> names) {
+        return (names.isEmpty() ? "" : ": ")
+                + String.join(", ", Iterables.limit(names, NAMES_MAX))
                 + (names.size() > NAMES_MAX ? " and others." : ".");
     }
 

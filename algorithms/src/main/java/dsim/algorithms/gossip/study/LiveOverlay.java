@@ -5,9 +5,10 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Trials;
-import dsim.algorithms.gossip.lab.Census.Answer;
+import dsim.algorithms.gossip.lab.Census;
 import dsim.algorithms.gossip.lab.Census.Answer.Listed;
 import dsim.algorithms.gossip.lab.Census.Answer.Missing;
+import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -40,6 +41,7 @@ final class LiveOverlay implements LiveObserver {
 
     private final List<String> notes = new ArrayList<>();
     private int answers;
+    private int lists;
     private int listsWithDegrees;
 
     private LiveOverlay(ImmutableList<Address> seeds) {
@@ -61,7 +63,7 @@ final class LiveOverlay implements LiveObserver {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof Answer answer) {
+        if (event.subject() instanceof Census.Answer answer) {
             answers++;
             if (answer instanceof Missing) {
                 notes.add("The seed " + answer.seed() + " does not answer.");
@@ -72,6 +74,7 @@ final class LiveOverlay implements LiveObserver {
     }
 
     private void onList(Listed list) {
+        lists++;
         boolean hasLinks = list.peers().stream().anyMatch(peer -> peer.degree() > 0);
         if (list.hasDegrees() && (hasLinks || list.peers().size() < 2)) {
             listsWithDegrees++;
@@ -92,6 +95,7 @@ final class LiveOverlay implements LiveObserver {
                 Tally.of(degrees.values().stream().mapToInt(Integer::intValue).toArray());
         long unlinked = degrees.values().stream().filter(degree -> degree == 0).count();
         Optional<PowerLawStudy> study = DegreeFit.study(tally, PowerLawStudy.Plan.discrete(samples, Seed.of(1)));
+        Facts facts = new Facts("", "", facts(study, tally));
         return new Document(
                 "Degrees of a live gossip network",
                 status(study),
@@ -100,11 +104,25 @@ final class LiveOverlay implements LiveObserver {
                                 : "no link at " + unlinked + " of " + Numbers.counted(degrees.size(), "peer") + "; ")
                         + summary(study),
                 ImmutableList.of(
-                        new Facts("", "", facts(study, tally)),
+                        facts,
                         distribution(tally),
-                        new Paragraphs("notes", notes.isEmpty() ? "" : "Notes", ImmutableList.copyOf(notes))),
+                        new Paragraphs("notes", notes.isEmpty() ? "" : "Notes", ImmutableList.copyOf(notes)),
+                        answer().showing(facts)),
                 Optional.of(peers()),
                 ImmutableList.of());
+    }
+
+    private Answer answer() {
+        if (lists == 0) {
+            return Answer.of(
+                    "No seed answers. Start each seed in a terminal of its own, as in:",
+                    "dsim live gossip-seed --listen " + seeds.get(0));
+        } else if (listsWithDegrees == 0) {
+            return Answer.of(
+                    "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers as in:",
+                    "dsim live gossip-peer --seeds config.txt --dialect degrees --count 20");
+        }
+        return Answer.of("The seeds know the degrees of " + Numbers.counted(degrees.size(), "peer") + ".");
     }
 
     private Status status(Optional<PowerLawStudy> study) {

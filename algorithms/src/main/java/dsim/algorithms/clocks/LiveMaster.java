@@ -1,0 +1,66 @@
+package dsim.algorithms.clocks;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports how far the slaves of {@code serve berkeley} were from the master's clock, at first and at the end. */
+final class LiveMaster implements AdvisingObserver {
+
+    private static final int SLAVES_MAX = 1000;
+
+    private record Offsets(Duration first, Duration last) {}
+
+    private final Map<Address, Offsets> slaves = new LinkedHashMap<>();
+    private Duration allCorrections = Duration.ZERO;
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.subject() instanceof ClockObservation.Corrected corrected) {
+            allCorrections = allCorrections.plus(corrected.by());
+        } else if (event.subject() instanceof ClockObservation.OffsetSeen seen
+                && (slaves.size() < SLAVES_MAX || slaves.containsKey(seen.node()))) {
+            slaves.merge(
+                    seen.node(),
+                    new Offsets(seen.offset(), seen.offset()),
+                    (earlier, now) -> new Offsets(earlier.first(), now.last()));
+        }
+    }
+
+    @Override
+    public Optional<Peers> peers() {
+        return Optional.of(new Peers(ImmutableSet.copyOf(slaves.keySet()), Optional.empty()));
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        if (slaves.isEmpty()) {
+            return ImmutableList.of(Answer.of("No slave has reported its clock."));
+        }
+        Table table = Table.of("slaves", "How far each slave is ahead of the master", slaves.entrySet())
+                .words("slave", "slave", Map.Entry::getKey)
+                .with(
+                        Column.numbers("first", "first report", "s"),
+                        slave -> LiveClock.seconds(slave.getValue().first()))
+                .with(
+                        Column.numbers("last", "last report", "s"),
+                        slave -> LiveClock.seconds(slave.getValue().last()))
+                .build();
+        return ImmutableList.of(
+                table,
+                Answer.of("The master would set its own clock " + LiveClock.shift(allCorrections)
+                                + "; the machine's clock is unchanged.")
+                        .showing(table));
+    }
+}
