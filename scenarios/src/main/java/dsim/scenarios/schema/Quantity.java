@@ -109,7 +109,7 @@ public final class Quantity {
 
     /** The syntax as a regular expression. */
     String pattern(boolean mayBeNegative) {
-        return (mayBeNegative ? "[-+]?" : "\\+?") + "[0-9]+(\\.[0-9]+)?(" + String.join("|", units.keySet()) + ")";
+        return (mayBeNegative ? "[-+]?" : "") + "[0-9]+(\\.[0-9]+)?(" + String.join("|", units.keySet()) + ")";
     }
 
     /** Formats an amount. {@link #parse} restores it. */
@@ -124,7 +124,7 @@ public final class Quantity {
      */
     long parse(String written, boolean mayBeNegative) {
         Optional<BigDecimal> amount = exactly(written);
-        if (amount.isEmpty()) {
+        if (amount.isEmpty() || (written.startsWith("+") && !mayBeNegative)) {
             throw new IllegalArgumentException(guess(written));
         } else if (amount.get().signum() < 0 && !mayBeNegative) {
             throw new IllegalArgumentException(noun + " must not be negative");

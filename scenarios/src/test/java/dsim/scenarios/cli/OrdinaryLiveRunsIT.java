@@ -2,7 +2,9 @@ package dsim.scenarios.cli;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,16 @@ class OrdinaryLiveRunsIT {
             run("live chord-remove " + address(node) + " k1").assertSays(0);
 
             node.stop().assertSays(0);
+        }
+    }
+
+    @Test
+    void suggestsAServerWithTheTransportOfTheClient() throws IOException {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            int port = closed.getLocalPort();
+            run("live uppercase 127.0.0.1:" + port + " hi --transport tcp")
+                    .assertSays(4, "dsim serve uppercase --port " + port + " --transport tcp");
         }
     }
 

@@ -48,11 +48,11 @@ final class KeyValueRows {
         return content(TableRows.sample(text, separator));
     }
 
-    /** The rows without comments and the rules of Markdown. A row with a key and a value is never a comment. */
+    /** The rows without comments and the rules and fences of Markdown. A row with a key and a value is never a comment. */
     private static List<TableRow> content(Iterable<TableRow> rows) {
         return ImmutableList.copyOf(rows).stream()
                 .filter(row -> row.count(cell -> cell.matches(":?---+:?")) < row.filled())
-                .filter(row -> row.width() > 1 || !row.cell(0).startsWith("#"))
+                .filter(row -> row.width() > 1 || !row.cell(0).matches("(#|```).*"))
                 .toList();
     }
 

@@ -60,6 +60,8 @@ public final class LiveMember implements AdvisingObserver {
 
     @Override
     public Optional<Peers> peers() {
+        // Answers alone do not show that others can reach the node, but a predecessor must have found it.
+        boolean isInRing = hasJoined && latest.flatMap(Linked::predecessor).isPresent();
         List<Peer> members = new ArrayList<>();
         latest.flatMap(Linked::predecessor).ifPresent(members::add);
         latest.map(Linked::successors).ifPresent(members::addAll);
@@ -67,7 +69,16 @@ public final class LiveMember implements AdvisingObserver {
         return Optional.of(new Peers(
                 Stream.concat(config.join().stream(), members.stream().map(Peer::address))
                         .collect(ImmutableSet.toImmutableSet()),
-                Optional.empty()));
+                isInRing ? Optional.empty() : Optional.of(config.answerWithin())));
+    }
+
+    @Override
+    public Optional<String> note() {
+        int bits = config.format().space().bits();
+        return bits < Integer.SIZE
+                ? Optional.of(
+                        "with " + bits + " bits, different keys may get the same identifier, and then share one value")
+                : Optional.empty();
     }
 
     @Override

@@ -120,7 +120,7 @@ final class LiveOverlay implements LiveObserver {
         } else if (listsWithDegrees == 0) {
             return Answer.of(
                     "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers as in:",
-                    "dsim live gossip-peer --seeds config.txt --dialect degrees --count 20");
+                    "dsim live gossip-peer --seeds config.txt --dialect degrees --count 10");
         }
         return Answer.of("The seeds know the degrees of " + Numbers.counted(degrees.size(), "peer") + ".");
     }

@@ -1,0 +1,104 @@
+package dsim.scenarios.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.LiveMode;
+import dsim.algorithm.LiveRequest;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.document.Answer;
+import dsim.document.Status;
+import dsim.scenarios.cli.option.ModeOptions;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The advice of the labs appears exactly when it applies. Observers of live commands can follow a simulation too. */
+class LabAdviceTest {
+
+    private static <C extends Record, O extends Record> AdvisingObserver observer(
+            Algorithm<C, ?, ?> algorithm, LiveMode<C, ?, O> mode) {
+        return (AdvisingObserver) mode.observer(new LiveRequest<>(
+                ModeOptions.record(algorithm.config(), ImmutableMap.of()),
+                ModeOptions.record(mode.options(), ImmutableMap.of()),
+                () -> 0));
+    }
+
+    private static <C extends Record> AdvisingObserver observer(Algorithm<C, ?, ?> algorithm) {
+        return observer(algorithm, algorithm.liveModes().get(0));
+    }
+
+    private static Scenario group(String dialect, int days, String order) {
+        return Scenario.parse("""
+            stop: {at: 40s}
+            nodes:
+              gcd: {run: gcd, params: {dialect: DIALECT}}
+              bot: {run: gcd-bully, count: 2, identity: [{days: 100, su-id: 1000001}, {days: 200, su-id: 1000002}], params: &all {dialect: DIALECT, order: %s}}
+              p: {run: gcd-bully, start: {at: 5s}, identity: [{days: %d, su-id: 1000003}], params: *all}
+            """.formatted(order, days).replace("DIALECT", dialect));
+    }
+
+    /** A scenario file cannot mix orders, so the student's group comes from a second scenario. */
+    private static List<String> warningsOfStudent(Scenario bots, Scenario student) {
+        ImmutableList<Group> groups = ImmutableList.of(
+                bots.groups().get(0), bots.groups().get(1), student.groups().get(2));
+        AdvisingObserver observer = observer(groups.get(0).algorithm());
+        ScenarioRun.evaluate(
+                new Scenario(
+                        bots.name(),
+                        "",
+                        "",
+                        bots.seed(),
+                        bots.stop(),
+                        bots.ties(),
+                        bots.network(),
+                        groups,
+                        bots.faults(),
+                        bots.chaos(),
+                        bots.workload(),
+                        bots.claims(),
+                        bots.measures(),
+                        bots.sweep()),
+                event -> {
+                    if (event.node().host().equals("p")) {
+                        observer.on(event);
+                    }
+                });
+        return observer.warnings();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"f22, 1", "f22, 150", "f22, 300", "f24, 1", "f24, 150", "f24, 300"})
+    void warnsOfOppositeOrdersAtEveryRank(String dialect, int days) {
+        Scenario smallest = group(dialect, days, "smallest");
+
+        assertEquals(
+                1, warningsOfStudent(group(dialect, days, "largest"), smallest).size());
+        assertEquals(List.of(), warningsOfStudent(smallest, smallest));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"never | '' | FAIL", "1s | '' | PASS", "never | {at: 6s, do: elect, node: p5} | PASS"})
+    void namesWhatARingNeedsToNoticeACrash(String probes, String workload, Status outcome) {
+        RunResult result = ScenarioRun.of(Scenario.parse("""
+            stop: {at: 60s}
+            nodes: {p: {run: ring, count: 6, params: {probe-every: %s}}}
+            faults: [{at: 5s, crash: leader}]
+            workload: [%s]
+            expect: [{finally: leader-agreed}]
+            """.formatted(probes, workload)));
+
+        assertEquals(outcome, result.outcome());
+        assertEquals(
+                outcome == Status.FAIL,
+                Answer.in(result.sections()).sentences().toString().contains("probe-every"));
+    }
+}
