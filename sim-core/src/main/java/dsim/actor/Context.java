@@ -85,8 +85,7 @@ public interface Context<M, T> {
 
     /**
      * A number from which this start of the node can count its requests, so that it takes no answer to a request from before a
-     * crash for its own: 0 at the first start, and 10<sup>9</sup> more at each restart, even without the persisted state. A live
-     * node starts only once.
+     * crash for its own: 0 at the first start, and 10<sup>9</sup> more at each restart, even without the persisted state.
      */
     default long requestBase() {
         return 0;

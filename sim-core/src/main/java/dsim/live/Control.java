@@ -2,30 +2,51 @@ package dsim.live;
 
 import dsim.live.control.Contacts;
 import dsim.live.control.HostControl;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
+import dsim.live.control.Script;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Implements the control of a host on its sockets. */
 @SuppressWarnings("FutureReturnValueIgnored") // the sockets report the exceptions of tasks
-final class Control implements HostControl {
+final class Control implements HostControl<Input.Planned> {
+
+    private record Task(long nanos, long order, Runnable work) {}
 
     private final Sockets sockets;
+    private final Function<String, LiveNode> nodes;
 
-    /** The tasks by their times. The event loop alone would not keep the order of tasks with the same time. */
-    private final TreeMap<Long, List<Runnable>> tasks = new TreeMap<>();
+    /** The event loop alone would not keep the order of tasks with the same time. */
+    private final PriorityQueue<Task> tasks =
+            new PriorityQueue<>(Comparator.comparingLong(Task::nanos).thenComparingLong(Task::order));
 
+    private Script script = Script.EMPTY;
+    private long added;
     private boolean hasBegun;
+    private long taskBegunAt;
+    private @Nullable Future<?> wake;
 
-    Control(Sockets sockets) {
+    Control(Sockets sockets, Function<String, LiveNode> nodes) {
         this.sockets = sockets;
+        this.nodes = nodes;
+    }
+
+    /** Starts a node after a delay, and before the other tasks of that time. */
+    void start(LiveNode node, long afterNanos) {
+        if (afterNanos == 0) {
+            sockets.schedule(() -> sockets.admit(node), 0);
+        } else {
+            tasks.add(new Task(afterNanos, Long.MIN_VALUE + added++, () -> sockets.admit(node)));
+        }
     }
 
     /** Schedules the tasks that were added before the run. Called on the event loop. */
     void begin() {
         hasBegun = true;
-        tasks.keySet().forEach(this::wakeAt);
-        runUntil(0);
+        scheduleNext();
     }
 
     @Override
@@ -35,20 +56,68 @@ final class Control implements HostControl {
 
     @Override
     public void at(long nanos, Runnable task) {
-        tasks.computeIfAbsent(nanos, time -> new ArrayList<>()).add(task);
-        if (hasBegun) {
-            wakeAt(nanos);
+        tasks.add(new Task(nanos, added++, task));
+        scheduleNext();
+    }
+
+    /** Each task gets its own turn of the event loop, because a closed port is free for a restart only in the next turn. */
+    private void scheduleNext() {
+        if (wake != null) {
+            wake.cancel(false);
+        }
+        if (hasBegun && !tasks.isEmpty()) {
+            wake = sockets.schedule(this::runNext, tasks.element().nanos() - nanos());
         }
     }
 
-    private void wakeAt(long nanos) {
-        sockets.schedule(() -> runUntil(nanos), nanos - nanos());
+    private void runNext() {
+        wake = null;
+        Task task = tasks.remove();
+        sockets.run(at -> {
+            taskBegunAt = at;
+            task.work().run();
+        });
+        scheduleNext();
     }
 
-    private void runUntil(long nanos) {
-        while (!tasks.isEmpty() && tasks.firstKey() <= nanos) {
-            tasks.pollFirstEntry().getValue().forEach(task -> sockets.run(at -> task.run()));
+    @Override
+    public void follow(Script planned) {
+        script = planned;
+    }
+
+    @Override
+    public long carryOut(String name, Input.Planned step) {
+        LiveNode node = nodes.apply(name);
+        LongConsumer work = at -> node.carryOut(at, step, script);
+        switch (step.act()) {
+            case REQUEST -> sockets.runOrDefer(node, taskBegunAt, work);
+            case FAULT, FAULT_END -> work.accept(taskBegunAt);
+            case RESTART, RESTART_WITHOUT_STATE -> {
+                sockets.listenAgain(node);
+                work.accept(taskBegunAt);
+                sockets.followState(node, taskBegunAt);
+            }
+            case CRASH, PAUSE, RESUME -> {
+                work.accept(taskBegunAt);
+                sockets.followState(node, taskBegunAt);
+            }
         }
+        return taskBegunAt;
+    }
+
+    @Override
+    public boolean isUp(String node) {
+        return nodes.apply(node).isUp();
+    }
+
+    @Override
+    public boolean isCrashed(String node) {
+        return nodes.apply(node).isCrashed();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return tasks.isEmpty() && !sockets.hasTimers();
     }
 
     @Override

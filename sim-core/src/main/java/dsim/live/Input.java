@@ -49,4 +49,27 @@ public sealed interface Input {
      * @param number counts the timers that the node has set, from 1
      */
     record Timer(long number) implements Input {}
+
+    /**
+     * The host carries out a part of a scenario's workload or faults.
+     *
+     * @param number the position of the request or the fault in its list, from 0
+     */
+    record Planned(Act act, int number) implements Input {
+
+        /** What the host does. */
+        public enum Act {
+            /** A client sends a request to the node. */
+            REQUEST,
+            /** A fault begins. The node of the step has no meaning; further steps follow for the nodes that the fault hits. */
+            FAULT,
+            /** A fault with a duration has ended. The node of the step has no meaning. */
+            FAULT_END,
+            CRASH,
+            RESTART,
+            RESTART_WITHOUT_STATE,
+            PAUSE,
+            RESUME
+        }
+    }
 }

@@ -40,7 +40,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     private final Sockets sockets = new Sockets(this::failed, this::broken);
     private final Map<String, LiveNode> nodes = new LinkedHashMap<>();
     private final Map<LiveNode, Duration> startDelays = new LinkedHashMap<>();
-    private final Control control = new Control(sockets);
+    private final Control control = new Control(sockets, this::node);
     private final List<NodeFailure> failures = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Reason reason = Reason.TIME_OVER;
@@ -170,7 +170,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
      */
     public LiveSummary run(Optional<Duration> timeLimit) {
         sockets.begin();
-        startDelays.forEach((node, delay) -> sockets.start(node, delay.toNanos()));
+        startDelays.forEach((node, delay) -> control.start(node, delay.toNanos()));
         boolean isInterrupted = false;
         try {
             sockets.awaitStarts(control::begin);
@@ -195,7 +195,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     }
 
     /** The means to watch and steer the run. Internal, like {@link HostControl}. */
-    public HostControl control() {
+    public HostControl<Input.Planned> control() {
         return control;
     }
 

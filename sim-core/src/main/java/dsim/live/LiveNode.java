@@ -13,6 +13,7 @@ import dsim.codec.Decoded;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.Schema;
 import dsim.codec.Transport;
+import dsim.live.control.Script;
 import dsim.network.DropReason;
 import dsim.random.Rng;
 import dsim.random.Seed;
@@ -38,6 +39,11 @@ final class LiveNode implements Context<Object, Object> {
     /** The number of peers for which a datagram codec is kept. */
     private static final int DATAGRAM_CODECS_MAX = 4096;
 
+    /** The sender of planned requests, as in the simulator. */
+    private static final Address CLIENT = Address.of("client", 0);
+
+    private static final long REQUESTS_PER_START = 1_000_000_000;
+
     final String name;
     final Address address;
     final Transport<Object> transport;
@@ -59,6 +65,12 @@ final class LiveNode implements Context<Object, Object> {
     private @Nullable ActorFactory<Object, Object> actorFactory;
     private @Nullable Actor<Object, Object> actor;
     private boolean isDown;
+    private boolean isCrashed;
+    private boolean isPaused;
+    private boolean hasClient;
+    private int starts;
+    private Optional<Object> persisted = Optional.empty();
+    private Optional<Object> restored = Optional.empty();
     private long startedAt;
     private long adjustedNanos;
 
@@ -100,12 +112,24 @@ final class LiveNode implements Context<Object, Object> {
         return actor != null && !isDown;
     }
 
+    /** Whether a planned crash has discarded the actor. */
+    boolean isCrashed() {
+        return isCrashed;
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
     // ---- inputs: each is one step
 
     private void step(long at, Runnable work, Supplier<Input> input) {
-        if (isDown) {
-            return;
+        if (!isDown && !isCrashed) {
+            stepInAnyState(at, work, input);
         }
+    }
+
+    private void stepInAnyState(long at, Runnable work, Supplier<Input> input) {
         log.begin(at);
         clock = null;
         work.run();
@@ -113,19 +137,64 @@ final class LiveNode implements Context<Object, Object> {
     }
 
     void start(long at) {
+        step(at, this::createActor, Input.Start::new);
+    }
+
+    private void createActor() {
         ActorFactory<Object, Object> factory = actorFactory;
         if (factory == null) {
             throw new IllegalStateException("the node " + name + " has no actor");
         }
-        step(
-                at,
+        startedAt = log.now();
+        isCrashed = false;
+        restored = persisted;
+        log.emit(Kind.START, ++starts);
+        guard("its start", () -> actor = factory.create(this));
+        invoke("its start", Actor::onStart);
+    }
+
+    void carryOut(long at, Input.Planned step, Script script) {
+        Runnable work = switch (step.act()) {
+            case REQUEST -> () -> onRequest(script.requests().get(step.number()));
+            case FAULT -> () -> log.fault(Kind.FAULT, script.faults().get(step.number()));
+            case FAULT_END -> () -> log.fault(Kind.FAULT_END, script.faults().get(step.number()));
+            case CRASH -> this::discardActor;
+            case RESTART -> this::createActor;
+            case RESTART_WITHOUT_STATE ->
                 () -> {
-                    startedAt = at;
-                    log.emit(Kind.START, 1);
-                    guard("its start", () -> actor = factory.create(this));
-                    invoke("its start", Actor::onStart);
-                },
-                Input.Start::new);
+                    persisted = Optional.empty();
+                    createActor();
+                };
+            case PAUSE -> () -> setPaused(true);
+            case RESUME -> () -> setPaused(false);
+        };
+        stepInAnyState(at, work, () -> step);
+    }
+
+    private void onRequest(Object message) {
+        if (isUp()) {
+            hasClient = true;
+            log.effect(() -> "is asked " + message);
+            log.emit(Kind.ACTION, message);
+            invoke(message, each -> each.onMessage(CLIENT, message));
+        } else {
+            log.refused(CLIENT, message);
+        }
+    }
+
+    private void setPaused(boolean paused) {
+        if (isPaused != paused) {
+            isPaused = paused;
+            log.emit(paused ? Kind.PAUSE : Kind.RESUME, starts);
+        }
+    }
+
+    private void discardActor() {
+        actor = null;
+        isCrashed = true;
+        isPaused = false;
+        datagramCodecs.clear();
+        goDown();
     }
 
     Connection accept(long at, Address peer, OutboundChannel outbound) {
@@ -284,12 +353,16 @@ final class LiveNode implements Context<Object, Object> {
 
     private void crash(NodeFailure failure) {
         isDown = true;
-        log.emit(Kind.CRASH, 1);
+        goDown();
+        io.failed(this, failure);
+    }
+
+    private void goDown() {
+        log.emit(Kind.CRASH, starts);
         connections.resetAll();
         timers.keySet().forEach(number -> io.cancelTimer(this, number));
         timers.clear();
         timerNumbers.clear();
-        io.failed(this, failure);
     }
 
     // ---- Context
@@ -327,6 +400,9 @@ final class LiveNode implements Context<Object, Object> {
             log.effect(() -> "asks its storage " + message);
             log.sent(to, message, 0);
             io.store(this, message);
+        } else if (hasClient && to.equals(CLIENT)) { // it is no host that could be looked up
+            log.sent(to, message, 0);
+            log.droppedOutbound(to, message, DropReason.NO_SUCH_NODE);
         } else if (transport.kind() == Transport.Kind.STREAM) {
             connections.send(to, message);
         } else {
@@ -386,13 +462,18 @@ final class LiveNode implements Context<Object, Object> {
     public void persist(Object state) {
         Schema.of(state.getClass());
         log.effect(() -> "persists " + state);
+        persisted = Optional.of(state);
         log.emit(Kind.PERSIST, state);
     }
 
-    /** Always empty: a live node starts once. */
     @Override
     public Optional<Object> restoredState() {
-        return Optional.empty();
+        return restored;
+    }
+
+    @Override
+    public long requestBase() {
+        return (starts - 1) * REQUESTS_PER_START;
     }
 
     @Override

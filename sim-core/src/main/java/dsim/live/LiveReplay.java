@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.codec.Transport;
+import dsim.live.control.Script;
 import dsim.random.Seed;
 import dsim.trace.TraceSink;
 import java.nio.ByteBuffer;
@@ -33,6 +34,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
     private final Map<String, LiveNode> nodes = new LinkedHashMap<>();
     private final Map<LiveNode, Map<Integer, Connection>> connections = new LinkedHashMap<>();
     private final List<NodeFailure> failures = new ArrayList<>();
+    private Script script = Script.EMPTY;
     private long now;
     private @Nullable Step replayed;
 
@@ -64,6 +66,11 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         connections.put(node, new HashMap<>());
     }
 
+    /** Sets the requests and faults of the run. Internal, like {@link Script}. */
+    public void follow(Script planned) {
+        script = planned;
+    }
+
     /**
      * Replays a step. An exception of a sink is thrown on.
      *
@@ -77,7 +84,11 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         io.clock = recorded.clock();
         replayed = null;
         try {
-            apply(node, recorded.input());
+            if (recorded.input() instanceof Input.Planned planned) {
+                carryOut(node, planned);
+            } else {
+                apply(node, recorded.input());
+            }
         } catch (LiveTrace.SinkFailure failure) {
             Throwables.throwIfUnchecked(failure.thrown);
             throw failure;
@@ -89,9 +100,22 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         return step;
     }
 
+    private void carryOut(LiveNode node, Input.Planned step) {
+        List<?> planned = step.act() == Input.Planned.Act.REQUEST ? script.requests() : script.faults();
+        require(step.number() >= 0 && step.number() < planned.size(), "the scenario does not plan it");
+        require(
+                switch (step.act()) {
+                    case REQUEST, FAULT, FAULT_END -> true;
+                    case CRASH, PAUSE, RESUME -> node.isUp();
+                    case RESTART, RESTART_WITHOUT_STATE -> node.isCrashed();
+                },
+                "its node is " + (node.isUp() ? "up" : "down"));
+        node.carryOut(now, step, script);
+    }
+
     private void apply(LiveNode node, Input input) {
         boolean isStart = input instanceof Input.Start;
-        require(!node.isDown(), "its node is down");
+        require(!node.isDown() && !node.isCrashed(), "its node is down");
         require(isStart != node.isUp(), isStart ? "its node is already up" : "its node has not started");
         if (isStart) {
             node.start(now);

@@ -3,6 +3,7 @@ package dsim.live;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
+import dsim.network.DropReason;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
@@ -35,6 +36,10 @@ final class LiveTrace {
     /** Reports an event of a message. */
     void emit(Kind kind, long at, Address node, Address peer, Object message, int bytes, String reason) {
         dispatcher.emit(kind, at, node, peer, message, ++messages, bytes, reason);
+    }
+
+    void refused(long at, Address client, Address node, Object request) {
+        dispatcher.emit(Kind.DROP, at, client, node, request, 0, 0, DropReason.DOWN.toString());
     }
 
     void disconnected(long at, Address node, Address peer, DisconnectReason reason) {

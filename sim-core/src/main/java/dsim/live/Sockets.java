@@ -1,13 +1,17 @@
 package dsim.live;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.codec.Deadlines;
+import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -20,6 +24,8 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -76,6 +82,7 @@ final class Sockets implements IoDriver {
     private final Map<LiveNode, UdpEndpoint> udpEndpoints = new LinkedHashMap<>();
     private final Set<TcpConnection> connections = new LinkedHashSet<>();
     private final List<Channel> unflushed = new ArrayList<>();
+    private final ListMultimap<LiveNode, LongConsumer> deferred = ArrayListMultimap.create();
     private final Consumer<NodeFailure> failed;
     private final Consumer<Throwable> broken;
     private volatile boolean isOver;
@@ -122,8 +129,7 @@ final class Sockets implements IoDriver {
                             protected void initChannel(SocketChannel channel) {
                                 accept(channel);
                             }
-                        })
-                        .bind(socketOf(at)));
+                        }));
     }
 
     /** Binds a UDP port. Datagrams wait until the node starts. */
@@ -139,8 +145,7 @@ final class Sockets implements IoDriver {
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new FixedRecvByteBufAllocator(LARGEST_PACKET).maxMessagesPerRead(PACKETS_AT_ONCE))
                         .option(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS)
-                        .handler(endpoint)
-                        .bind(socketOf(at)));
+                        .handler(endpoint));
     }
 
     private static AdaptiveRecvByteBufAllocator reads() {
@@ -157,8 +162,16 @@ final class Sockets implements IoDriver {
         return found.get(0);
     }
 
-    private static Channel bound(Address at, ChannelFuture binding) throws EndpointException {
-        ChannelFuture done = binding.awaitUninterruptibly();
+    /** On the event loop, registering and binding are complete at once, so this method works there too. */
+    private static Channel bound(Address at, AbstractBootstrap<?, ?> bootstrap) throws EndpointException {
+        InetSocketAddress socket = socketOf(at);
+        ChannelFuture done = bootstrap.register().awaitUninterruptibly();
+        if (done.isSuccess()) {
+            done = done.channel()
+                    .bind(socket)
+                    .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
+                    .awaitUninterruptibly();
+        }
         if (!done.isSuccess()) {
             throw new EndpointException("cannot listen at " + at + ": " + why(done.cause()), done.cause());
         }
@@ -199,28 +212,70 @@ final class Sockets implements IoDriver {
         origin = System.nanoTime();
     }
 
-    /** Starts a node after a delay, and then accepts connections and datagrams. */
-    void start(LiveNode node, long afterNanos) {
-        loop.schedule(() -> admit(node), afterNanos, TimeUnit.NANOSECONDS);
-    }
-
     /** Waits until the nodes without a delay have started, and a first task has run after them. */
     void awaitStarts(Runnable first) throws InterruptedException {
         loop.schedule(first, 0, TimeUnit.NANOSECONDS).await();
     }
 
-    private void admit(LiveNode node) {
+    /** Starts a node, and then accepts connections and datagrams. */
+    void admit(LiveNode node) {
         step(node, node::start);
+        listenIfRunning(node);
+    }
+
+    private void listenIfRunning(LiveNode node) {
         Channel channel = listening.get(node);
-        if (channel != null && node.isUp()) {
-            channel.config().setAutoRead(true);
+        if (channel != null && channel.isOpen()) {
+            channel.config().setAutoRead(node.isUp() && !node.isPaused());
         }
+    }
+
+    /** Binds the port of a crashed node again. */
+    void listenAgain(LiveNode node) {
+        if (listening.containsKey(node)) {
+            nodesByChannel.remove(listening.get(node));
+            try {
+                serve(node, udpEndpoints.containsKey(node) ? bindDatagram(node.address) : bindStream(node.address));
+            } catch (EndpointException e) {
+                throw new UncheckedIOException(new IOException(node + " cannot restart: " + e.getMessage(), e));
+            }
+        }
+    }
+
+    /**
+     * Adapts the sockets of a node to the state in which a fault has left it. A paused node does not read, so its input waits in the
+     * operating system, like the input of a stopped process.
+     */
+    void followState(LiveNode node, long at) {
+        connections.stream().filter(connection -> connection.belongsTo(node)).forEach(TcpConnection::updateReading);
+        if (node.isCrashed()) {
+            stopListening(node);
+        }
+        if (node.isPaused()) {
+            listenIfRunning(node);
+        } else {
+            loop.execute(() -> listenIfRunning(node)); // a new listening channel is ready only after the present task
+            deferred.removeAll(node).forEach(step -> step.accept(at));
+        }
+    }
+
+    /** Runs a step now, or keeps it until its paused node resumes or crashes. */
+    void runOrDefer(LiveNode node, long at, LongConsumer step) {
+        if (node.isPaused()) {
+            deferred.put(node, step);
+        } else {
+            step.accept(at);
+        }
+    }
+
+    boolean hasTimers() {
+        return !timers.isEmpty();
     }
 
     /** Runs a step of a node and flushes its output. Does nothing if the run or the node has ended. */
     void step(LiveNode node, LongConsumer step) {
         if (!node.isDown()) {
-            run(step);
+            run(at -> runOrDefer(node, at, step));
         }
     }
 
@@ -266,7 +321,8 @@ final class Sockets implements IoDriver {
             channel.close();
             return;
         }
-        contacts.onAccepted(channel.remoteAddress());
+        InetSocketAddress caller = channel.remoteAddress();
+        loop.execute(() -> contacts.onAccepted(caller)); // by then, a calling node of this host knows its own port
         makeRoomFor(channel.remoteAddress().getAddress());
         channel.pipeline().addLast(TcpConnection.accept(this, node, channel));
     }
@@ -367,11 +423,15 @@ final class Sockets implements IoDriver {
 
     @Override
     public void failed(LiveNode node, NodeFailure failure) {
+        stopListening(node);
+        failed.accept(failure);
+    }
+
+    private void stopListening(LiveNode node) {
         Channel channel = listening.get(node);
         if (channel != null) {
             channel.close();
         }
-        failed.accept(failure);
     }
 
     // ---- the end

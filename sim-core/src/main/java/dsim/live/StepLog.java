@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
+import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -77,6 +78,15 @@ final class StepLog {
 
     void emit(Kind kind, Object subject) {
         trace.emit(kind, now, address, subject);
+    }
+
+    void fault(Kind kind, String text) {
+        trace.emit(kind, now, TraceEvent.noNode(), text);
+    }
+
+    /** Reports a client's request to a node that is down. */
+    void refused(Address client, Object request) {
+        trace.refused(now, client, address, request);
     }
 
     void sent(Address to, Object message, int bytes) {

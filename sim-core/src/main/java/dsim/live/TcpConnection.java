@@ -148,6 +148,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Outbou
     private void open(SocketChannel connected) {
         sockets.contacts.onConnected(connection().socket);
         channel = connected;
+        updateReading();
         isOpen = true;
         connectBy = NEVER;
         lastActivityAt = sockets.nanos();
@@ -217,9 +218,20 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Outbou
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        // on accepted connections only: if both sides stopped reading, they would block each other
-        if (connection().isAccepted) {
-            context.channel().config().setAutoRead(context.channel().isWritable());
+        updateReading();
+    }
+
+    boolean belongsTo(LiveNode other) {
+        return node.equals(other);
+    }
+
+    /**
+     * Stops reading while the node is paused, or while the peer does not read its answers. The latter applies to accepted connections
+     * only: if both sides stopped reading, they would block each other.
+     */
+    void updateReading() {
+        if (channel != null && connection != null) {
+            channel.config().setAutoRead(!node.isPaused() && (!connection.isAccepted || channel.isWritable()));
         }
     }
 

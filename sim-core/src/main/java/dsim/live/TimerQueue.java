@@ -57,6 +57,10 @@ final class TimerQueue {
         }
     }
 
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
     private void scheduleWake() {
         if (!entries.isEmpty() && entries.first().dueNanos() < wakeAt) {
             if (wake != null) {

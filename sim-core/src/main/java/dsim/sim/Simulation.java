@@ -83,14 +83,7 @@ public final class Simulation {
         datagrams = new DatagramRouter(scheduler, nodes, network, ids, encoder, trace, plan.needsSizes(network));
         storages = new StorageRouter(scheduler, trace);
         faults = new FaultInjector(
-                scheduler,
-                nodes,
-                network,
-                trace,
-                ImmutableMap.copyOf(plan.roles),
-                StreamKey.of(seed, "faults"),
-                plan.faults,
-                plan.conditions);
+                scheduler, nodes, network, trace, ImmutableMap.copyOf(plan.roles), seed, plan.faults, plan.conditions);
         streams = new StreamRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, ids, encoder, trace);
         sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, trace, plan.sinks);
         addNodes(plan, ids);

@@ -3,8 +3,10 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.check.Trigger;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Diagnostics;
@@ -12,16 +14,19 @@ import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.YamlText;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A live run as data, complete enough to create the same actors in another process.
  *
  * @param name of the scenario
  * @param definition the scenario with all defaults. Parameters that name a node may be {@code HOST:PORT}. The network and the
- *     faults have no effect in a live run
+ *     clocks have no effect in a live run
  * @param listen the listen addresses by node name; port 0 selects a free port. The default is {@code 127.0.0.1:0}
+ * @param isAsPlanned whether the run sends the workload and injects the faults
  */
-public record LivePlan(String name, String definition, ImmutableMap<String, Address> listen) {
+public record LivePlan(String name, String definition, ImmutableMap<String, Address> listen, boolean isAsPlanned) {
 
     private static final Address LOOPBACK = Address.of("127.0.0.1", 0);
 
@@ -31,7 +36,19 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
      * @throws IllegalArgumentException if the scenario has errors; the message lists all of them
      */
     public static LivePlan of(ParseResult reading) {
-        return new LivePlan(reading.orThrow().name(), reading.definition().orElseThrow(), ImmutableMap.of());
+        return new LivePlan(reading.orThrow().name(), reading.definition().orElseThrow(), ImmutableMap.of(), false);
+    }
+
+    /** Whether {@link #asPlanned} makes a difference for a scenario. */
+    public static boolean hasFaultsOrWorkload(Scenario scenario) {
+        return !scenario.workload().isEmpty()
+                || !scenario.faults().entries().isEmpty()
+                || scenario.chaos().isPresent();
+    }
+
+    /** A copy whose run sends the workload and injects the faults. */
+    public LivePlan asPlanned() {
+        return new LivePlan(name, definition, listen, true);
     }
 
     /** A copy in which a node listens at another address. */
@@ -42,7 +59,8 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
                 ImmutableMap.<String, Address>builder()
                         .putAll(listen)
                         .put(node, at)
-                        .buildKeepingLast());
+                        .buildKeepingLast(),
+                isAsPlanned);
     }
 
     /** The entries of a list of the definition, such as {@code expect}, each in one line. */
@@ -55,20 +73,35 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** The checks that wait for a fault, which a live run never has. */
-    public ImmutableList<String> checksOfFaults() {
-        String occurs = entries("faults").isEmpty() ? "start|calm" : "start";
-        return entries("expect").stream()
-                .filter(check -> check.matches(".*after: (?!" + occurs + ").*"))
-                .collect(ImmutableList.toImmutableList());
+    /** The checks that wait for a fault which this run leaves out. The scenario is the compiled definition. */
+    public ImmutableList<String> checksOfFaults(Scenario scenario) {
+        return checks(scenario, true);
     }
 
     /** The other checks. */
-    public ImmutableList<String> checksWithoutFaults() {
-        ImmutableList<String> ofFaults = checksOfFaults();
-        return entries("expect").stream()
-                .filter(check -> !ofFaults.contains(check))
+    public ImmutableList<String> checksWithoutFaults(Scenario scenario) {
+        return checks(scenario, false);
+    }
+
+    private ImmutableList<String> checks(Scenario scenario, boolean areLeftOut) {
+        ImmutableList<String> written = entries("expect");
+        return IntStream.range(0, written.size())
+                .filter(i -> isLeftOut(scenario, scenario.claims().get(i)) == areLeftOut)
+                .mapToObj(written::get)
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    private boolean isLeftOut(Scenario scenario, ExpectationSpec claim) {
+        return !isAsPlanned
+                && claim instanceof ExpectationSpec.Eventually eventually
+                && !eventually.after().equals(Trigger.START_OF_RUN)
+                && !(eventually.after().equals(Trigger.CALM)
+                        && scenario.faults().entries().isEmpty());
+    }
+
+    /** The scenario for the simulator; empty if its nodes talk to other programs. */
+    Optional<Scenario> simulated(AlgorithmRegistry registry) {
+        return new ScenarioReader(registry).read(name + ".yaml", definition).scenario();
     }
 
     Address listen(String node) {

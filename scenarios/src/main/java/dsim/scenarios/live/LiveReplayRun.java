@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
+import dsim.live.Input;
 import dsim.live.LiveReplay;
 import dsim.live.LiveSummary;
 import dsim.live.Step;
@@ -14,7 +15,6 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
-import dsim.scenarios.run.RunEvaluator;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.trace.TraceSink;
@@ -95,7 +95,7 @@ public record LiveReplayRun(
 
         private final RecordLines lines;
         private final Recording recording;
-        private final RunEvaluator evaluator;
+        private final LiveJudge judge;
         private final LiveReplay replay;
         private final ImmutableMultiset.Builder<String> recordedEffects = ImmutableMultiset.builder();
         private final ImmutableMultiset.Builder<String> effects = ImmutableMultiset.builder();
@@ -111,12 +111,13 @@ public record LiveReplayRun(
             this.recording = Recording.parse(lines.first(), build);
             ImmutableMap<Address, Address> known = known(recording.addresses());
             Scenario scenario = scenario(recording, registry, known);
-            this.evaluator = new RunEvaluator(scenario);
-            List<TraceSink> sinks = new ArrayList<>(evaluator.listeners());
+            this.judge = new LiveJudge(recording.plan(), registry, scenario);
+            List<TraceSink> sinks = new ArrayList<>(judge.evaluator().listeners());
             sinks.addAll(listeners);
             this.replay = new LiveReplay(
                     scenario.seed(),
                     new NamedNodes(ImmutableBiMap.copyOf(known).inverse(), ImmutableList.copyOf(sinks)));
+            replay.follow(judge.script());
             for (PlannedNode player : PlannedNode.of(scenario, known)) {
                 Address address = recording.addresses().get(player.name());
                 if (address == null) {
@@ -181,6 +182,9 @@ public record LiveReplayRun(
                 skipped++;
                 return;
             }
+            if (recorded.input() instanceof Input.Planned planned) {
+                judge.onPlanned(recorded.node(), recorded.atNanos(), planned);
+            }
             again.effects().forEach(effect -> effects.add(kind(effect)));
             if (difference.isEmpty() && !again.effects().equals(recorded.effects())) {
                 int at = 0;
@@ -211,7 +215,7 @@ public record LiveReplayRun(
                 lasted = JsonReader.number(end.get(), "at", Long.MAX_VALUE);
             }
             LiveSummary ended = replay.summary(why, Duration.ofNanos(lasted));
-            LiveResult result = LiveRun.judged(evaluator, ended);
+            LiveResult result = judge.result(ended);
             Optional<String> brokenOff = end.isPresent() ? Optional.empty() : Optional.of(lines.brokenOff());
             return new LiveReplayRun(
                     recording,

@@ -31,7 +31,7 @@ public final class PeerWatch implements TraceSink {
     private static final int PEERS_MAX = 10_000;
 
     private final AdvisingObserver observer;
-    private final HostControl host;
+    private final HostControl<?> host;
     private final ImmutableMap<String, Address> nodes;
 
     /** All peers that the observer has ever named, so that a peer still counts after the nodes have given up on it. */
@@ -48,7 +48,7 @@ public final class PeerWatch implements TraceSink {
      *
      * @param nodes the addresses of the run's own nodes by their names
      */
-    public PeerWatch(AdvisingObserver observer, HostControl host, ImmutableMap<String, Address> nodes) {
+    public PeerWatch(AdvisingObserver observer, HostControl<?> host, ImmutableMap<String, Address> nodes) {
         this.observer = observer;
         this.host = host;
         this.nodes = nodes;
@@ -95,7 +95,8 @@ public final class PeerWatch implements TraceSink {
                 .build();
     }
 
-    private Optional<Reach> reach(long now) {
+    /** The state at a time since the run began; empty if the command runs no peer. */
+    Optional<Reach> reach(long now) {
         return observer.peers().map(peers -> reach(peers, now));
     }
 

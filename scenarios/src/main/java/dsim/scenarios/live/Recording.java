@@ -10,6 +10,7 @@ import dsim.scenarios.stored.Origin;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,7 @@ public record Recording(
         Optional<ImmutableMap<String, String>> options) {
 
     private static final String FORMAT = "recording";
+    private static final String AS_PLANNED = "asPlanned";
 
     /** The first characters of every recording. */
     public static final String BEGINNING = "{\"recording\"";
@@ -39,6 +41,7 @@ public record Recording(
                 .put("definition", plan.definition())
                 .put("nodes", Maps.transformValues(addresses, Address::toString))
                 .put("options", options.orElse(ImmutableMap.of()))
+                .putAll(plan.isAsPlanned() ? ImmutableMap.of(AS_PLANNED, true) : ImmutableMap.of())
                 .buildOrThrow();
     }
 
@@ -72,7 +75,8 @@ public record Recording(
                 new LivePlan(
                         JsonReader.text(object, "scenario"),
                         origin.definition(JsonReader.text(object, "definition")),
-                        ImmutableMap.of()),
+                        ImmutableMap.of(),
+                        Objects.equals(object.get(AS_PLANNED), true)),
                 addresses.buildOrThrow(),
                 options(object));
     }

@@ -42,7 +42,7 @@ final class StepJson {
         if (type == ByteString.class) {
             return "hex";
         }
-        return type == Address.class ? "peer" : type.isEnum() ? "why" : component.getName();
+        return type == Address.class ? "peer" : component.getName().equals("reason") ? "why" : component.getName();
     }
 
     static ImmutableMap<String, Object> of(Step step) {
@@ -114,7 +114,8 @@ final class StepJson {
         return Arrays.stream(type.getEnumConstants())
                 .filter(reason -> ((Enum<?>) reason).name().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new BrokenRecordException("unknown reason '" + text + "'"));
+                .orElseThrow(() -> new BrokenRecordException(
+                        "unknown " + (name.equals("why") ? "reason" : name) + " '" + text + "'"));
     }
 
     static Address address(String text) throws BrokenRecordException {

@@ -4,11 +4,10 @@ import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
-import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import java.util.Arrays;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 
 /** Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested. */
 public final class UntestedChecks {
@@ -17,63 +16,65 @@ public final class UntestedChecks {
 
     /** Excuses all vacuous checks. This is for a command such as {@code live arbitrage}, whose checks the user did not ask for. */
     public static RunResult excuseAll(RunResult result) {
-        return excuse(result, check -> true, verdict -> "");
+        return excuse(result, check -> result.verdicts().get(check).isVacuous(), verdict -> verdict.advising(""));
     }
 
-    /**
-     * Excuses the checks that have seen nothing, if they may need something that only a simulation has. A run that ended before all
-     * nodes had started was simply too short.
-     */
-    static RunResult excuseUnfed(RunResult result) {
-        Scenario scenario = result.scenario();
-        boolean hasIgnoredInput = !scenario.workload().isEmpty()
-                || !scenario.faults().entries().isEmpty()
-                || scenario.chaos().isPresent();
+    /** Excuses the checks of metrics without samples, because only a simulation can measure some metrics. */
+    static RunResult excuseMetrics(RunResult result) {
         return excuse(
                 result,
-                check -> haveAllStarted(result)
-                        && hasSeenNothing(result.verdicts().get(check))
-                        && (hasIgnoredInput || scenario.claims().get(check) instanceof ExpectationSpec.AtEnd),
-                UntestedChecks::adviceForUnfed);
+                check -> haveAllStarted(result) && isUnknownMetric(result, check),
+                verdict -> verdict.advising("A live run has fewer metrics, so test it with 'dsim run'"
+                        + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice())));
     }
 
-    /** The check may lack something else than the ignored input, such as a second node, so its own advice stays. */
-    private static String adviceForUnfed(Verdict verdict) {
-        return "A live run has no workload, no faults and fewer metrics, so test it with 'dsim run'"
-                + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice());
+    static boolean isUnknownMetric(RunResult result, int check) {
+        return hasSeenNothing(result.verdicts().get(check))
+                && result.scenario().claims().get(check) instanceof ExpectationSpec.AtEnd;
     }
 
-    private static boolean haveAllStarted(RunResult result) {
+    /** A run that ended before all nodes had started was simply too short, and has no excuse. */
+    static boolean haveAllStarted(RunResult result) {
         return result.scenario().groups().stream()
                 .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
                 .allMatch(start -> start.toNanos() <= result.virtualNanos());
     }
 
-    private static boolean hasSeenNothing(Verdict verdict) {
-        return verdict.judged()
-                .filter(judged -> judged.count() == 0 && judged.leftOut().isEmpty())
-                .isPresent();
+    static boolean hasSeenNothing(Verdict verdict) {
+        return verdict.isVacuous()
+                && verdict.judged()
+                        .filter(judged ->
+                                judged.count() == 0 && judged.leftOut().isEmpty())
+                        .isPresent();
     }
 
-    private static RunResult excuse(RunResult result, IntPredicate isExcused, Function<Verdict, String> advice) {
+    /** Replaces the excused verdicts among those that have not passed. The other verdicts and the faults decide the outcome. */
+    static RunResult excuse(RunResult result, IntPredicate isExcused, UnaryOperator<Verdict> untested) {
         ImmutableList.Builder<Verdict> verdicts = ImmutableList.builder();
-        boolean lacksEvidence = false;
+        boolean hasFailed = false;
+        boolean lacksEvidence = result.outcome() == Status.VACUOUS
+                && (result.ledger().isVacuous() || result.ledger().isIdleFrom(0));
         for (int check = 0; check < result.verdicts().size(); check++) {
             Verdict verdict = result.verdicts().get(check);
-            if (verdict.isVacuous() && isExcused.test(check)) {
-                verdicts.add(verdict.advising(advice.apply(verdict)));
+            if ((verdict.isVacuous() || !verdict.holds()) && isExcused.test(check)) {
+                verdicts.add(untested.apply(verdict));
             } else {
                 verdicts.add(verdict);
+                hasFailed |= !verdict.holds();
                 lacksEvidence |= verdict.isVacuous();
             }
         }
+        return with(result, hasFailed ? Status.FAIL : lacksEvidence ? Status.VACUOUS : Status.PASS, verdicts.build());
+    }
+
+    static RunResult with(RunResult result, Status outcome, ImmutableList<Verdict> verdicts) {
         return new RunResult(
                 result.scenario(),
-                result.outcome() == Status.VACUOUS && !lacksEvidence ? Status.PASS : result.outcome(),
+                outcome,
                 result.digest(),
                 result.marks(),
                 result.virtualNanos(),
-                verdicts.build(),
+                verdicts,
                 result.ledger(),
                 result.metrics(),
                 result.roles(),

@@ -2,23 +2,54 @@ package dsim.scenarios.live;
 
 import dsim.actor.Address;
 import dsim.live.EndpointException;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Sends one request to a copy of a server in the background, so that the first client does not wait for class loading. */
+/** Runs a copy of the nodes for a moment, so that the real run does not wait for class loading. */
 public final class WarmUp {
 
     private static final Duration AT_MOST = Duration.ofSeconds(2);
 
+    private static final long LOOK_EVERY_NANOS = Duration.ofMillis(2).toNanos();
+    private static final int REHEARSAL_LOOKS = 50;
+
     private WarmUp() {}
 
     /**
-     * Starts the copy of the server.
+     * Rehearses the start and the first request of a plan, whose checks may allow less time than the first message of a new process
+     * takes. Does nothing if the nodes talk to other programs, which would see the rehearsal.
+     */
+    public static void rehearse(LivePlan plan, AlgorithmRegistry registry, Function<Scenario, TraceSink> listener) {
+        if (plan.simulated(registry).isEmpty()) {
+            return;
+        }
+        try (LiveRun copy = LiveRun.open(plan, registry, Optional.empty(), "")) {
+            copy.listener(listener.apply(copy.scenario())).sendFirstRequest();
+            copy.control().at(0, () -> stopAfter(REHEARSAL_LOOKS, copy));
+            copy.carryOut(Optional.of(AT_MOST));
+        } catch (EndpointException e) {
+            // the real run reports this error
+        }
+    }
+
+    /** Counts turns of the host instead of time, so that the rehearsal gets equally far on a busy machine. */
+    private static void stopAfter(int looks, LiveRun copy) {
+        copy.control()
+                .at(
+                        copy.control().nanos() + LOOK_EVERY_NANOS,
+                        looks == 0 ? copy::stop : () -> stopAfter(looks - 1, copy));
+    }
+
+    /**
+     * Sends one request to a copy of a server, in the background.
      *
      * @param plan without listen addresses
      * @param server the name of the node that gets the request

@@ -1,7 +1,11 @@
 package dsim.live.control;
 
-/** Access to a live host between the steps of its nodes. While the host runs, call these methods only on its thread. */
-public interface HostControl {
+/**
+ * Access to a live host between the steps of its nodes. While the host runs, call these methods only on its thread.
+ *
+ * @param <P> a planned step
+ */
+public interface HostControl<P> {
 
     /** The time since the run began. */
     long nanos();
@@ -9,5 +13,20 @@ public interface HostControl {
     /** Runs a task on the host's thread at a time since the run began. Tasks with the same time run in the order of these calls. */
     void at(long nanos, Runnable task);
 
+    /** Carries out a planned step. Call this in a task; all steps of one task have the same time, which is returned. */
+    long carryOut(String node, P step);
+
     Contacts contacts();
+
+    /** Sets the requests and faults, before the run. */
+    void follow(Script script);
+
+    /** Whether a node runs or is paused. */
+    boolean isUp(String node);
+
+    /** Whether a fault has crashed a node, so that it can be restarted. */
+    boolean isCrashed(String node);
+
+    /** Whether no task and no timer is waiting, so that only a message can cause another step. */
+    boolean isIdle();
 }

@@ -1,8 +1,9 @@
 package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
-import dsim.document.Numbers;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Narration;
+import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
@@ -11,12 +12,17 @@ import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.live.LivePlan;
+import dsim.scenarios.live.UnsupportedFaults;
+import dsim.scenarios.live.WarmUp;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.yaml.Diagnostic;
+import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code live run}: runs the nodes of a scenario on sockets of this machine. */
@@ -40,6 +46,11 @@ public final class LiveRunCommand implements Callable<Integer> {
     @Mixin
     private SetOption set = new SetOption();
 
+    @Option(
+            names = "--as-planned",
+            description = "Sends the scenario's workload, and carries out its crashes, restarts and pauses.")
+    private boolean isAsPlanned;
+
     public LiveRunCommand(Console console) {
         this.console = console;
     }
@@ -51,31 +62,54 @@ public final class LiveRunCommand implements Callable<Integer> {
         ParseResult reading = source.valid(source.readLive(nameOrFile, overrides));
         Scenario scenario = reading.orThrow();
         Optional<Duration> atMost = options.atMost().or(() -> scenario.stop().at());
-        LivePlan plan = LivePlan.of(reading);
-        ImmutableList<String> unchecked = plan.checksOfFaults();
+        LivePlan plan = isAsPlanned ? asPlanned(reading) : LivePlan.of(reading);
+        ImmutableList<String> unchecked = plan.checksOfFaults(scenario);
         if (!unchecked.isEmpty()) {
             ImmutableList<String> values = ImmutableList.<String>builder()
                     .addAll(set.values())
-                    .add("expect=" + plan.checksWithoutFaults())
+                    .add("expect=" + plan.checksWithoutFaults(scenario))
                     .build();
             plan = LivePlan.of(source.valid(
                     source.readLive(nameOrFile, new Overrides(values, options.givenSeed(), console.environment()))));
         }
-        return new LiveSession(console, options, files)
-                .overrides(OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()))
+        LiveSession session = new LiveSession(console, options, files);
+        if (!isAsPlanned
+                && LivePlan.hasFaultsOrWorkload(scenario)
+                && UnsupportedFaults.in(reading).isEmpty()) {
+            session.suggest(console.call().with(argumentsAsPlanned()));
+        }
+        return session.overrides(OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()))
                 .note(ignored(scenario))
                 .usersChecksWithout(unchecked)
                 .run(plan, atMost);
     }
 
-    /** The parts of a scenario that have no effect on a real network. */
-    private static String ignored(Scenario scenario) {
-        int faults = scenario.faults().entries().size();
-        int actions = scenario.workload().size();
+    private LivePlan asPlanned(ParseResult reading) {
+        ImmutableList<Diagnostic> problems = UnsupportedFaults.in(reading);
+        if (!problems.isEmpty()) {
+            console.err()
+                    .print(DiagnosticFormatter.of(
+                            problems, "problem", console.screen().width()));
+            throw new UsageException("");
+        }
+        LivePlan plan = LivePlan.of(reading).asPlanned();
+        WarmUp.rehearse(plan, console.algorithms(), copy -> new Narration(copy, (nanos, sentence, details) -> {}));
+        return plan;
+    }
+
+    private ImmutableList<String> argumentsAsPlanned() {
+        ImmutableList.Builder<String> arguments =
+                ImmutableList.<String>builder().add("live", "run", nameOrFile);
+        set.values().forEach(value -> arguments.add("--set", value));
+        options.givenSeed().ifPresent(seed -> arguments.add("--seed", seed));
+        return arguments.add("--as-planned").build();
+    }
+
+    /** The parts of a scenario that have no effect in this run. */
+    private String ignored(Scenario scenario) {
         return "the real network and clocks are used: 'network' and 'clock' of the scenario have no effect"
-                + (faults + actions > 0
-                        ? ", nor have its " + Numbers.counted(faults, "fault") + " and "
-                                + Numbers.counted(actions, "client action")
+                + (!isAsPlanned && LivePlan.hasFaultsOrWorkload(scenario)
+                        ? ". Its faults and its workload are left out, unless you add --as-planned"
                         : "");
     }
 }

@@ -61,6 +61,7 @@ final class LiveSession {
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
     private ImmutableList<String> unchecked = ImmutableList.of();
     private boolean hasUsersChecks;
+    private Optional<Command> next = Optional.empty();
     private List<LivePlan> preferred = List.of();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
@@ -128,6 +129,11 @@ final class LiveSession {
     /** Sets plans with other listen addresses. The first plan whose addresses are free replaces the plan of {@link #run}. */
     void prefer(List<LivePlan> plans) {
         preferred = plans;
+    }
+
+    /** Sets a command that the report suggests. */
+    void suggest(Command command) {
+        next = Optional.of(command);
     }
 
     /** Prints every message. */
@@ -221,6 +227,9 @@ final class LiveSession {
     private PeerWatch watchPeers(LiveRun run, Percent progress) {
         PeerWatch peers = new PeerWatch(adviser(), run.control(), run.addresses());
         run.listener(peers);
+        if (hasUsersChecks) { // a scenario has no observer, and regular looks would keep it from becoming quiescent
+            return peers;
+        }
         peers.printTo((sentence, nanos) -> {
             progress.clear();
             if (files.isJson()) {
@@ -308,9 +317,10 @@ final class LiveSession {
                         ? partner.get()
                         : Optional.of(console.call().with(adviser().remedy())))
                 .ifPresent(report::next);
+        next.ifPresent(report::next);
         if (!unchecked.isEmpty()) {
             report.fact(
-                    new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": a live run has no faults"));
+                    new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": faults need --as-planned"));
         }
         return report.in(RunReport.World.LIVE)
                 .unreachable(failure)

@@ -38,7 +38,8 @@ public final class ScenarioExport {
                                     () -> new IllegalArgumentException("dsim has no model of the other programs of '"
                                             + mode.mode().word()
                                             + "', but of those of 'live bully' and 'live arbitrage'")));
-            RecordedScenario scenario = new RecordedScenario(recording, model);
+            RecordedScenario scenario =
+                    new RecordedScenario(recording, LiveReplayRun.scenario(recording, console.algorithms()), model);
             LiveReplayRun replay = RecordingReplay.run(console, file, scenario);
             if (!replay.isIdentical()) {
                 throw new IllegalArgumentException("its replay differs: see 'replay " + name + "'");

@@ -1,0 +1,124 @@
+package dsim.scenarios.live;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
+import dsim.check.Judged;
+import dsim.check.Verdict;
+import dsim.document.Status;
+import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Judges a live run that has left out the workload and the faults of its scenario. To tell whether a check has only missed this plan,
+ * the scenario is simulated with and without the plan. That happens only if a check has not passed, or no node has taken a role.
+ */
+final class DroppedPlan {
+
+    private static final String ADVICE =
+            "This live run has left out the workload and the faults, so add --as-planned, or test it with 'dsim run'";
+
+    private final RunResult live;
+
+    /** Whether the algorithm has a role such as leader, which no node has ever taken. */
+    private final boolean isRoleVacant;
+
+    /** The simulated runs; empty if the nodes talk to other programs. */
+    private final Supplier<Optional<RunResult>> withPlan;
+
+    private final Supplier<Optional<RunResult>> withoutPlan;
+
+    private DroppedPlan(RunResult live, boolean hasRoles, Supplier<Optional<Scenario>> simulated) {
+        this.live = live;
+        this.isRoleVacant = hasRoles && live.roles().isEmpty();
+        this.withPlan = Suppliers.memoize(() -> simulated.get().map(ScenarioRun::evaluate));
+        this.withoutPlan = Suppliers.memoize(() -> simulated
+                .get()
+                .map(scenario -> stripped(scenario, live.virtualNanos()))
+                .map(ScenarioRun::evaluate));
+    }
+
+    private static Scenario stripped(Scenario scenario, long nanos) {
+        return scenario.withDrawnFaults()
+                .withFaults(FaultSchedule.none())
+                .withWorkload(ImmutableList.of())
+                .until(Duration.ofNanos(nanos));
+    }
+
+    /** The result, in which the checks that need the plan count as not tested and do not keep the run from passing. */
+    static RunResult excuse(RunResult live, boolean hasRoles, Supplier<Optional<Scenario>> simulated) {
+        return UntestedChecks.haveAllStarted(live) ? new DroppedPlan(live, hasRoles, simulated).result() : live;
+    }
+
+    private RunResult result() {
+        RunResult excused = UntestedChecks.excuse(live, this::needsPlan, DroppedPlan::untested);
+        if (excused.outcome() != Status.PASS || !isRoleVacant || needsPlanForRole()) {
+            return excused;
+        }
+        Verdict idle = Verdict.of(
+                        "role-taken",
+                        true,
+                        new Judged(0, "node"),
+                        live.virtualNanos(),
+                        "no node has taken a role such as leader")
+                .advising("Check that the nodes can reach each other, or run for longer");
+        return UntestedChecks.with(
+                excused,
+                Status.VACUOUS,
+                ImmutableList.<Verdict>builder()
+                        .addAll(excused.verdicts())
+                        .add(idle)
+                        .build());
+    }
+
+    private boolean needsPlanForRole() {
+        return onlyWithPlan(run -> !run.roles().isEmpty());
+    }
+
+    private boolean needsPlan(int check) {
+        if (check >= live.scenario().claims().size()) {
+            return false;
+        } // an actor has thrown an exception
+        Verdict verdict = live.verdicts().get(check);
+        if (!verdict.holds()) {
+            ExpectationSpec claim = live.scenario().claims().get(check);
+            boolean isViolation = claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History;
+            return !isViolation
+                    && onlyWithPlan(run -> run.verdicts().get(check).holds()
+                            && !run.verdicts().get(check).isVacuous());
+        }
+        Predicate<RunResult> isTested = run -> !run.verdicts().get(check).isVacuous();
+        return UntestedChecks.isUnknownMetric(live, check)
+                || (UntestedChecks.hasSeenNothing(verdict) && (!live.roles().isEmpty() || onlyWithPlan(isTested)));
+    }
+
+    /** Whether something happens with the plan, but not without it. If that cannot be simulated, a workload may be the reason. */
+    private boolean onlyWithPlan(Predicate<RunResult> happens) {
+        return withoutPlan.get().filter(happens).isEmpty()
+                && withPlan.get()
+                        .map(happens::test)
+                        .orElse(!live.scenario().workload().isEmpty());
+    }
+
+    /** A vacuous check may lack something else than the plan, such as a second node, so its own advice stays. */
+    private static Verdict untested(Verdict verdict) {
+        Verdict vacuous = verdict.holds()
+                ? verdict
+                : new Verdict(
+                        verdict.name(),
+                        true,
+                        0,
+                        verdict.atNanos(),
+                        verdict.node(),
+                        verdict.explanation(),
+                        Optional.empty());
+        return vacuous.advising(
+                ADVICE + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice()));
+    }
+}

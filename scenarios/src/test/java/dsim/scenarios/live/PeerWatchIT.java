@@ -1,0 +1,101 @@
+package dsim.scenarios.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
+import dsim.live.EndpointException;
+import dsim.live.LiveSummary;
+import dsim.scenarios.model.Group;
+import dsim.trace.TraceEvent;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** A client sends a line to a port, and the operating system decides what it reaches. */
+class PeerWatchIT {
+
+    private record Knowing(Address peer) implements AdvisingObserver {
+        @Override
+        public void on(TraceEvent event) {}
+
+        @Override
+        public Optional<Peers> peers() {
+            return Optional.of(new Peers(ImmutableSet.of(peer, Group.address("server")), Optional.of(Duration.ZERO)));
+        }
+    }
+
+    /** The run also has a server with a client of its own, which must count neither as a peer nor as a caller. */
+    private static LiveRun open(int port) throws EndpointException {
+        return LiveRuns.open("""
+            stop: {at: 5min}
+            nodes:
+              server: {run: uppercase-server, params: {transport: tcp}}
+              own: {run: uppercase-client, params: {transport: tcp}}
+              client: {run: uppercase-client, params: {transport: tcp, server: '127.0.0.1:%d'}}
+            """.formatted(port));
+    }
+
+    private static Reach runUntil(LiveRun run, int port, Predicate<Reach> isSettled) {
+        PeerWatch watch = new PeerWatch(new Knowing(Address.of("127.0.0.1", port)), run.control(), run.addresses());
+        watch.printTo((sentence, nanos) -> {
+            if (isSettled.test(watch.reach(nanos).orElseThrow())) {
+                run.stop();
+            }
+        });
+        LiveResult result = run.listener(watch).carryOut(LiveRuns.PATIENCE);
+        assertEquals(LiveSummary.Reason.STOPPED, result.end().reason(), "the state is printed during the run");
+        return watch.reach(result.run().virtualNanos()).orElseThrow();
+    }
+
+    @Test
+    void countsAPeerThatRefuses() throws Exception {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            Reach reach = runUntil(
+                    open(closed.getLocalPort()),
+                    closed.getLocalPort(),
+                    now -> !now.failures().isEmpty());
+
+            assertEquals(
+                    new Reach(1, 0, ImmutableMultiset.of(DisconnectReason.REFUSED), 0, false, false, reach.listen()),
+                    reach);
+        }
+    }
+
+    @Test
+    void noticesAPeerThatNeverConnectsBack() throws Exception {
+        try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Reach reach = runUntil(open(peer.getLocalPort()), peer.getLocalPort(), now -> now.reached() > 0);
+
+            assertEquals(new Reach(1, 1, ImmutableMultiset.of(), 0, false, true, reach.listen()), reach);
+            assertEquals(2, reach.sentences().size(), "the counts and the advice");
+        }
+    }
+
+    @Test
+    void givesNoAdviceIfBothDirectionsWork() throws Exception {
+        try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                LiveRun run = open(peer.getLocalPort())) {
+            new Socket(
+                            peer.getInetAddress(),
+                            Objects.requireNonNull(run.addresses().get("server"))
+                                    .port())
+                    .close();
+
+            Reach reach = runUntil(run, peer.getLocalPort(), now -> now.reached() > 0 && now.wasReached());
+
+            assertEquals(1, reach.sentences().size(), "only the counts");
+        }
+    }
+}

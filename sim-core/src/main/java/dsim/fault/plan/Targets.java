@@ -1,0 +1,67 @@
+package dsim.fault.plan;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.random.Seed;
+import dsim.random.StreamKey;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the nodes that the faults of one run aim at, so that the simulator and a live run hit the same nodes. */
+public final class Targets {
+
+    private final StreamKey random;
+    private final Function<String, List<Address>> holders;
+    private List<Address> lastCrashed = ImmutableList.of();
+
+    /** Creates the targets of a run, given its seed and a function that returns the present holders of a role. */
+    public Targets(Seed seed, Function<String, List<Address>> holders) {
+        this.random = StreamKey.of(seed, "faults");
+        this.holders = holders;
+    }
+
+    /** Notes the nodes that a fault has taken down, for {@link Target.LastCrashed}. */
+    public void onCrash(List<Address> nodes) {
+        lastCrashed = nodes.isEmpty() ? lastCrashed : nodes;
+    }
+
+    /**
+     * The nodes of a target of a fault that begins now.
+     *
+     * @param trigger the node that has made the condition of the fault true
+     */
+    public List<Address> nodes(Target target, FaultSchedule.Entry fault, Optional<Address> trigger) {
+        if (target instanceof Target.Nodes some) {
+            return some.addresses();
+        } else if (target instanceof Target.Holders role) {
+            return holders.apply(role.role());
+        } else if (target instanceof Target.Trigger) {
+            return trigger.stream().toList();
+        } else if (target instanceof Target.Union union) {
+            return union.parts().stream()
+                    .flatMap(part -> nodes(part, fault, trigger).stream())
+                    .distinct()
+                    .toList();
+        } else if (target instanceof Target.Pick pick) {
+            return shuffled(nodes(pick.of(), fault, trigger), fault).stream()
+                    .limit(pick.count())
+                    .toList();
+        } else if (target instanceof Target.Share share) {
+            List<Address> shuffled = shuffled(nodes(share.of(), fault, trigger), fault);
+            return shuffled.subList(0, (int) Math.round(share.ratio() * shuffled.size()));
+        }
+        return lastCrashed;
+    }
+
+    /** Orders nodes by a hash of seed, fault and address, so that adding a node leaves the order of the others unchanged. */
+    private List<Address> shuffled(List<Address> nodes, FaultSchedule.Entry fault) {
+        StreamKey key = random.with(fault.at().toNanos()).with(fault.text());
+        return nodes.stream()
+                .sorted(Comparator.comparingLong(node -> key.at(node.key())))
+                .toList();
+    }
+}
