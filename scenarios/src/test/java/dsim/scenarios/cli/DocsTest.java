@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocsTest {
 
     private static final Path ROOT = Path.of("..");
-    private static final Pattern FILE = Pattern.compile("# file: (\\S+)\\n(?s:.*)");
+    static final Pattern FILE = Pattern.compile("# file: (\\S+)\\n(?s:.*)");
     private static final Pattern LINE = Pattern.compile("(?:scenarios/target/)?dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
     private static final Pattern ENDLESS =
@@ -78,6 +78,7 @@ class DocsTest {
         Pattern selected = Pattern.compile(System.getProperty("pages", ""));
         return Page.all().stream()
                 .filter(page -> selected.matcher(page.toString()).find())
+                .filter(page -> !page.file().equals(LabsPageIT.PAGE))
                 .toList();
     }
 
@@ -193,7 +194,7 @@ class DocsTest {
         return "";
     }
 
-    private static String[] words(String arguments) {
+    static String[] words(String arguments) {
         ImmutableList.Builder<String> words = ImmutableList.builder();
         for (Matcher word = WORD.matcher(arguments); word.find(); ) {
             words.add(Stream.of(1, 2, 3)

@@ -85,7 +85,7 @@ final class Running implements AutoCloseable {
         }
     }
 
-    private String printed() {
+    String printed() {
         return out.toString() + err;
     }
 

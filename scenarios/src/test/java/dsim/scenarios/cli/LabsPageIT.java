@@ -1,0 +1,136 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.io.Closer;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Does each lab of {@code docs/labs.md} as its reader would, with the servers in the background and on free ports. */
+@Tag("proof")
+class LabsPageIT {
+
+    static final Path PAGE = Path.of("../scenarios/docs/labs.md");
+
+    private static final Pattern IN_TERMINAL = Pattern.compile("dsim (.*?) +# (terminal \\d)");
+    private static final Pattern CTRL_C = Pattern.compile("# press Ctrl-C in (terminal \\d)");
+    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|--port )\\d{4,5}");
+
+    /** Ports, and times that were measured to the millisecond or better. */
+    private static final Pattern VARYING =
+            Pattern.compile("(?<=127\\.0\\.0\\.1:|127\\.0\\.0\\.1', )\\d+|[-+−]?\\d+\\.\\d{3,}(?= m?s\\b)");
+
+    private final Map<String, Running> terminals = new LinkedHashMap<>();
+    private final StringBuilder printed = new StringBuilder();
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Named<String>> labs() throws IOException {
+        return Splitter.on("\n## ")
+                .splitToStream(Files.readString(PAGE))
+                .skip(1)
+                .map(lab -> Named.of(lab.substring(0, lab.indexOf('\n')), lab));
+    }
+
+    @AfterEach
+    void closeTerminals() {
+        terminals.values().forEach(Running::close);
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void printsWhatThePageShows(String lab) throws IOException {
+        Page page = new Page(PAGE, withFreePorts(lab));
+        for (Page.Block block : page.blocks()) {
+            Matcher file = DocsTest.FILE.matcher(block.text());
+            if (block.language().equals("sh")) {
+                block.text().lines().forEach(line -> type(line));
+            } else if (block.language().equals("output")) {
+                block.text()
+                        .lines()
+                        .map(LabsPageIT::masked)
+                        .filter(line -> !line.equals("..."))
+                        .forEach(this::await);
+            } else if (file.matches()) {
+                Files.writeString(directory.resolve(file.group(1)), block.text());
+            }
+        }
+    }
+
+    private static String withFreePorts(String lab) throws IOException {
+        Map<String, String> free = new HashMap<>();
+        try (Closer sockets = Closer.create()) {
+            for (String port : PORT.matcher(lab)
+                    .results()
+                    .map(MatchResult::group)
+                    .distinct()
+                    .toList()) {
+                free.put(
+                        port,
+                        Integer.toString(sockets.register(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+                                .getLocalPort()));
+            }
+        }
+        return PORT.matcher(lab).replaceAll(port -> Objects.requireNonNull(free.get(port.group())));
+    }
+
+    private void type(String line) {
+        Matcher start = IN_TERMINAL.matcher(line);
+        Matcher stop = CTRL_C.matcher(line);
+        Shell shell = Shell.in(directory);
+        if (start.matches()) {
+            Running command = shell.start(DocsTest.words(start.group(1) + " --brief"));
+            assertNull(terminals.put(start.group(2), command), "the terminal is busy: " + line);
+            command.prints("LIVE ");
+        } else {
+            Shell.Said said = stop.matches()
+                    ? Objects.requireNonNull(terminals.remove(stop.group(1))).stop()
+                    : shell.run(DocsTest.words(line.replaceFirst("^dsim ", "") + " --brief"));
+            said.assertSays(0);
+            printed.append(said.out()).append(said.err());
+        }
+    }
+
+    private void await(String line) {
+        long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        while (!masked(output()).contains(line)) {
+            assertTrue(
+                    !terminals.isEmpty() && System.nanoTime() < deadline,
+                    () -> "'" + line + "' is missing in:\n" + output());
+            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(200));
+        }
+    }
+
+    private String output() {
+        return printed + terminals.values().stream().map(Running::printed).collect(Collectors.joining());
+    }
+
+    private static String masked(String text) {
+        return VARYING.matcher(CharMatcher.whitespace().trimAndCollapseFrom(text, ' '))
+                .replaceAll("#");
+    }
+}
