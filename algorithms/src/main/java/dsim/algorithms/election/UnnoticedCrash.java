@@ -56,7 +56,7 @@ public final class UnnoticedCrash implements ReportObserver {
         if (hasProbes || crashedAtNanos.isEmpty() || running.isEmpty()) {
             return ImmutableList.of();
         }
-        long later = Duration.ofNanos(crashedAtNanos.getAsLong()).getSeconds() + 1;
+        long later = crashedAtNanos.getAsLong() / Duration.ofSeconds(1).toNanos() + 1;
         return ImmutableList.of(Answer.of(
                 "No node notices that " + leader.orElseThrow().host()
                         + " has crashed, because no node probes the leader.",

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
@@ -63,7 +62,7 @@ class AsPlannedIT {
     }
 
     private static List<String> leaders(RunResult result) {
-        return Lists.transform(Iterables.getLast(result.roles()).holders(), Address::host);
+        return Lists.transform(result.roles().reverse().get(0).holders(), Address::host);
     }
 
     @ParameterizedTest

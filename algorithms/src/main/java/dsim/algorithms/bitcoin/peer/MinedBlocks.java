@@ -1,7 +1,6 @@
 package dsim.algorithms.bitcoin.peer;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
@@ -20,7 +19,7 @@ final class MinedBlocks {
     /** The chain with further blocks up to a height. They pay the miner of its last block. */
     static ImmutableList<Block> extend(ImmutableList<Block> chain, int heightMax) {
         ImmutableList.Builder<Block> blocks = ImmutableList.<Block>builder().addAll(chain);
-        Block last = Iterables.getLast(chain);
+        Block last = chain.get(chain.size() - 1);
         Script payee = last.transactions().get(0).outputs().get(0).script();
         for (int height = chain.size(); height <= heightMax; height++) {
             last = after(last.header(), coinbase(height, payee));

@@ -58,7 +58,9 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
             WireFormat format) {
 
         public StoreConfig {
-            if (table.isPresent() == key.isPresent() || key.isPresent() != value.isPresent()) {
+            if (table.isEmpty() && key.isEmpty()) {
+                throw new IllegalArgumentException("'table' is missing: give a table, or a key and a value");
+            } else if (table.isPresent() == key.isPresent() || key.isPresent() != value.isPresent()) {
                 throw new IllegalArgumentException("give either a table, or a key and a value");
             }
         }
