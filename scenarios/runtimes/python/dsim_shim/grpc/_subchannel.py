@@ -6,7 +6,7 @@ import itertools
 import os
 import random
 import socket
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from dsim_shim import reports
 
@@ -16,13 +16,24 @@ from ._frames import Frame
 from ._settings import Options, parse_target
 from ._values import ChannelConnectivity, Outcome, Pairs, StatusCode
 
-if TYPE_CHECKING:
-    from ._client_call import ClientCall
-
 _BACKOFF_FACTOR = 1.6
 _JITTER = 0.2
 
 _shared: dict[str, Subchannel] = {}
+
+
+class RunningCall(Protocol):
+    """The part of a call that its channel uses."""
+
+    lease: Lease | None
+
+    def on_connectivity(self) -> None: ...
+
+    def on_frame(self, frame: Frame) -> None: ...
+
+    def cancel(self) -> bool: ...
+
+    def abort(self, outcome: Outcome) -> None: ...
 
 
 class Subchannel:
@@ -39,7 +50,7 @@ class Subchannel:
         self.state = ChannelConnectivity.IDLE
         self.connection: Connection | None = None
         self.failure = Outcome(StatusCode.UNAVAILABLE)
-        self.calls: dict[int, ClientCall] = {}
+        self.calls: dict[int, RunningCall] = {}
         self.numbers = itertools.count(1)
         self.users = 0
 
@@ -134,7 +145,7 @@ class Lease:
     def state(self) -> ChannelConnectivity:
         return ChannelConnectivity.SHUTDOWN if self.is_closed else self.subchannel.state
 
-    def calls(self) -> list[ClientCall]:
+    def calls(self) -> list[RunningCall]:
         return [call for call in self.subchannel.calls.values() if call.lease is self]
 
     def close(self) -> None:
