@@ -1,7 +1,7 @@
 """The connection to dsim: lines of words, with texts and bytes in hexadecimal.
 
 Both sides work in lock step. dsim sends events and then `run`. The node sends commands and then `idle` or `exit`.
-Only `bind`, `resolve`, `name`, `port`, `lost` and `room` have a reply.
+Only the commands that are sent with `ask` have a reply.
 The process ends when the connection closes.
 """
 
@@ -40,6 +40,11 @@ def decode(word: str) -> str:
 def send(*words: object) -> None:
     global activity
     activity += words[0] != "idle"
+    note(*words)
+
+
+def note(*words: object) -> None:
+    """Sends a command that does not count as activity, and so cannot change how a polling loop runs."""
     _commands.append(" ".join(map(str, words)) + "\n")
     if len(_commands) >= BUFFERED_COMMANDS:
         flush()

@@ -168,13 +168,26 @@ def _one_at_a_time(method: Callable[..., Any], connection_of: Callable[[Any], ob
     return call
 
 
-def _adapt(sqlite: Any) -> None:
+def _table_finder(sqlite: Any) -> Any:
+    """SQLite's function that finds its table; None if this build of Python hides it."""
     try:
-        find_table = native.ctypes.CDLL(getattr(sqlite, "__file__", None)).sqlite3_vfs_find
+        return native.ctypes.CDLL(getattr(sqlite, "__file__", None)).sqlite3_vfs_find
     except (AttributeError, OSError):
-        _redirect_connect(sqlite)
-    else:
+        return None
+
+
+def is_fully_simulated() -> bool:
+    try:
+        return _table_finder(__import__("_sqlite3")) is not None
+    except ImportError:
+        return False
+
+
+def _adapt(sqlite: Any) -> None:
+    if find_table := _table_finder(sqlite):
         _replace_functions(find_table)
+    else:
+        _redirect_connect(sqlite)
     statements = ("execute", "executemany", "executescript", "close")
     for cls, names, connection_of in (
         (sqlite.Connection, ("commit", "rollback", "__exit__"), lambda connection: connection),

@@ -42,6 +42,8 @@ KEEP_ALIVE_OPTIONS = (
     (_socket.IPPROTO_TCP, _socket.TCP_KEEPCNT),
 )
 
+USER_TIMEOUT = _socket.IPPROTO_TCP, getattr(_socket, "TCP_USER_TIMEOUT", -1)  # only Linux has it
+
 descriptors: dict[int, Endpoint] = {}
 
 inheritable: set[int] = set()
@@ -164,9 +166,16 @@ class Endpoint:
 
     def report_keep_alive(self) -> None:
         if edition.has("TCP_KEEP_ALIVE") and self.number and KEEP_ALIVE_OPTIONS[0] in self.options:
-            values = (self.options.get(option, 0) for option in KEEP_ALIVE_OPTIONS)
-            numbers = (each if isinstance(each, int) else int.from_bytes(each[:4], sys.byteorder) for each in values)
+            numbers = map(self._number_of, KEEP_ALIVE_OPTIONS)
             channel.send("keepalive", self.number, *(min(abs(number), 32767) for number in numbers))
+
+    def report_user_timeout(self) -> None:
+        if edition.has("TCP_USER_TIMEOUT") and self.number and USER_TIMEOUT in self.options:
+            channel.send("user-timeout", self.number, min(abs(self._number_of(USER_TIMEOUT)), (1 << 31) - 1))
+
+    def _number_of(self, option: tuple[int, int]) -> int:
+        value = self.options.get(option, 0)
+        return value if isinstance(value, int) else int.from_bytes(value[:4], sys.byteorder)
 
     def has_lost_twin(self) -> bool:
         return self.twin is not None and not self.twin.references
@@ -205,6 +214,7 @@ class Endpoint:
         _bound[number] = self
         self.report_buffers()
         self.report_keep_alive()
+        self.report_user_timeout()
 
     def _versions(self) -> str:
         if self.family != _socket.AF_INET6:

@@ -17,7 +17,7 @@ from os import open as real_os_open
 from typing import Any
 
 from . import disk, endpoints, originals, pipes, reports, syncs, terminal, timestamps
-from .patching import after_import, extend, hide, replace
+from .patching import after_import, extend, replace
 
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
@@ -279,5 +279,4 @@ def install() -> None:
         replace(module, open=once_mounted(real_open, _open))
     replace(os, DirEntry=DirEntry)
     extend(io, "FileIO", __init__=once_mounted(FileIO.__init__, _open_raw))
-    hide("_dbm", "_gdbm", "dbm.sqlite3")  # they open files themselves; `shelve` then uses `dbm.dumb`
     after_import("readline", _redirect_history)

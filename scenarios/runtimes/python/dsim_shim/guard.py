@@ -5,9 +5,9 @@ from __future__ import annotations
 import _posixsubprocess
 import sys
 from importlib.machinery import PathFinder
-from typing import Any
+from typing import Any, NoReturn
 
-from . import files, reports
+from . import edition, files, reports
 from .patching import after_import, replace
 
 _EVENTS = frozenset((
@@ -42,6 +42,15 @@ def _is_redirected(event: str, arguments: tuple[Any, ...], caller: Any) -> bool:
     return files.is_redirected(caller) or (event == "os.truncate" and isinstance(arguments[0], int))
 
 
+def _refuse_import(module: str) -> NoReturn:
+    if not edition.has("CATCHABLE_IMPORTS"):
+        reports.unsupported("import " + module)
+    package = "the native package " + module.partition(".")[0]
+    reports.warn(package + " is not loaded in the simulator")
+    reports.ignored(package)
+    raise reports.RefusedImportError(module)
+
+
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in _EVENTS:
         reports.unsupported(event)
@@ -51,7 +60,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         reports.unsupported(arguments[1])
     elif event == "import" and (package := arguments[0].partition(".")[0]) in native_packages:
         if PathFinder.find_spec(package):  # else the import fails, which libraries that merely try it expect
-            reports.unsupported("import " + arguments[0])
+            _refuse_import(arguments[0])
     elif event == "open" and arguments[2] & files.WRITE_FLAGS and not isinstance(arguments[0], int):
         if not files.is_redirected(sys._getframe(1)):
             reports.unsupported(f"writing {arguments[0]} without open()")

@@ -36,6 +36,7 @@ from . import (
     relatives,
     reports,
     scheduler,
+    shelves,
     signals,
     stuck,
     syncs,
@@ -45,6 +46,9 @@ from . import (
 from .patching import replace
 
 FILE_BYTES_MAX = 1 << 30
+
+_IGNORED_VARIABLES = ("PYTHONHASHSEED", "PYTHONOPTIMIZE", "PYTHONINTMAXSTRDIGITS")
+"""Python reads these variables when it starts, but a node is forked from an interpreter that is already running."""
 
 
 def _await_step() -> None:
@@ -92,6 +96,9 @@ def _prepare(setup: dict[str, Any]) -> None:
     os.environ.update(setup["environment"])
     if modules := setup["environment"].get("PYTHONPATH"):
         sys.path[:0] = map(os.path.abspath, modules.split(os.pathsep))
+    for name in _IGNORED_VARIABLES:
+        if name in setup["environment"]:
+            reports.ignored("the variable " + name)
     time.tzset()
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], shared=setup["shared"])
@@ -104,7 +111,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     entropy.start(int(setup["seed"]) + 1)
     preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"])
     processes.start(setup["stacks"], _idle, signals.deliver)
-    for module in (threads, terminal, descriptors, relatives, signals, databases, guard):
+    for module in (threads, terminal, descriptors, relatives, signals, databases, shelves, guard):
         module.start()
     if edition.has("CONSOLE"):
         console.start()
@@ -124,6 +131,7 @@ def _run_main(setup: dict[str, Any]) -> int:
     try:
         loader.run_main(setup["script"], setup["module"], setup["arguments"])
     except SystemExit as request:
+        reports.end_if_refused(request)
         if request.code is None or isinstance(request.code, int):
             return request.code or 0
         with contextlib.suppress(OSError, ValueError):  # the program may have closed it

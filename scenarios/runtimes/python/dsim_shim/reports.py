@@ -29,6 +29,14 @@ folder = ""
 _warnings: set[str] = set()
 
 
+class RefusedImportError(ModuleNotFoundError):
+    """A package cannot be simulated. A library that merely tries to import the package goes on without it."""
+
+    def __init__(self, module: str) -> None:
+        super().__init__(f"the simulator does not load the native package {module}", name=module)
+        self.where = here()
+
+
 def is_program(path: str) -> bool:
     """Whether a source file belongs to the program, and not to a library."""
     return not (path.startswith((_SHIM, _LIBRARY, "<")) or "/site-packages/" in path or "/dist-packages/" in path)
@@ -75,6 +83,11 @@ def warn(text: str) -> None:
         channel.send("warning", portable(f"{where}: {text}"))
 
 
+def ignored(setting: str) -> None:
+    """Reports a setting of the program that dsim does not simulate. If the run fails, its answer names the setting."""
+    channel.note("ignored", portable(setting))
+
+
 def warn_of_randomness(source: str) -> None:
     warn(f"{source} draws random numbers that do not follow from the seed, so the run may not replay")
 
@@ -95,8 +108,24 @@ def refusal(call: str) -> Callable[..., NoReturn]:
     return lambda *_args, **_options: unsupported(call)
 
 
+def _refused_import(error: BaseException | None) -> RefusedImportError | None:
+    """The refusal that an error is or restates. A bug in a fallback only has the refusal as its context."""
+    for _ in range(FRAMES_MAX):
+        if error is None or isinstance(error, RefusedImportError):
+            return error
+        error = error.__cause__ or (error.__context__ if isinstance(error, (ImportError, SystemExit)) else None)
+    return None
+
+
+def end_if_refused(error: BaseException) -> None:
+    """Ends the run without a verdict if the program cannot do without a package that dsim has refused."""
+    if refused := _refused_import(error):
+        unsupported(f"import {refused.name}", refused.where)
+
+
 def exception(error: BaseException) -> None:
     """Reports an exception that the program has not caught."""
+    end_if_refused(error)
     frames = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         frames.append((error.filename, error.lineno))

@@ -52,8 +52,11 @@ def _has_no_effect(name: str, value: int | bytes) -> bool:
 def on_set(level: int, option: int, value: int | bytes) -> None:
     if edition.has("TCP_KEEP_ALIVE") and (level, option) in endpoints.KEEP_ALIVE_OPTIONS:
         return
+    if edition.has("TCP_USER_TIMEOUT") and (level, option) == endpoints.USER_TIMEOUT:
+        return
     name = _name(level, option)
     if edition.has("SOCKET_OPTION_WARNINGS") and name not in _warned and not _has_no_effect(name, value):
         _warned.add(name)
         where = reports.place(sys._getframe()) or reports.LIBRARY
         channel.send("warning", reports.portable(f"{where}: the socket option {name} is not simulated"))
+        reports.ignored("the socket option " + name)

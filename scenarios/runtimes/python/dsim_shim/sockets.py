@@ -446,6 +446,8 @@ class Socket:
             self._dsim_endpoint.report_buffers()
         elif (level, option) in endpoints.KEEP_ALIVE_OPTIONS:
             self._dsim_endpoint.report_keep_alive()
+        elif (level, option) == endpoints.USER_TIMEOUT:
+            self._dsim_endpoint.report_user_timeout()
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_ADD_MEMBERSHIP):
             self._dsim_endpoint.groups.add(_socket.inet_ntoa(_bytes(value)[:4]))
         elif (level, option) == (_socket.IPPROTO_IP, _socket.IP_DROP_MEMBERSHIP):

@@ -82,6 +82,7 @@ def _watch_mappings() -> None:
 
 def _warn_of_unseen(way: str) -> None:
     reports.warn(f"dsim cannot see a sync by {way}, so a power loss may take data that would really be safe")
+    reports.ignored("a sync by " + way)
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:

@@ -111,6 +111,16 @@ public enum Behaviour {
     LEADER_OF_HIGHEST_TERM(6),
     /** A leader may be named by its address or port. */
     LEADERS_BY_ADDRESS(6),
+    /** Importing a native Python package that cannot be simulated raises an error that the program can catch. */
+    CATCHABLE_IMPORTS(6),
+    /** From Python 3.13 on, {@code shelve} and {@code dbm} use SQLite, as they do outside of dsim. */
+    SQLITE_SHELVES(6),
+    /** The socket option {@code TCP_USER_TIMEOUT} is simulated. */
+    TCP_USER_TIMEOUT(6),
+    /** gRPC sends keep-alive pings if the program asks for them. */
+    GRPC_KEEP_ALIVE(6),
+    /** A channel or server of {@code grpc.aio} works only in the event loop in which it was created. */
+    GRPC_EVENT_LOOPS(6),
     ;
 
     private final int firstEdition;

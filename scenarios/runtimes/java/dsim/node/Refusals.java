@@ -38,6 +38,7 @@ public final class Refusals {
     public static void failToStart(String[] words) throws IOException {
         String command = "'" + String.join(" ", words) + "'";
         Reports.warn("process " + words[0], "the process " + command + " is not started in the simulator");
+        Reports.ignored("the process " + words[0]);
         throw new IOException(NOT_STARTED + command);
     }
 
@@ -116,6 +117,7 @@ public final class Refusals {
         };
         if (caller != null && !caller.getModule().isNamed()) {
             Reports.warn("native libraries", "the native library " + file + " is not loaded in the simulator");
+            Reports.ignored("the native library " + file);
             throw new UnsatisfiedLinkError(NOT_LOADED + file);
         } else if (!isHarmless || caller == null) {
             throw Reports.unsupported("the native library " + file);

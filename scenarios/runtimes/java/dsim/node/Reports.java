@@ -128,6 +128,11 @@ public final class Reports {
         }
     }
 
+    /** Reports a setting of the program that dsim does not simulate. If the run fails, its answer names the setting. */
+    public static void ignored(String setting) {
+        Channel.sendAhead("ignored", portable(setting));
+    }
+
     /** Ends the run. An exception could be caught, and the result would be wrong. */
     public static Error unsupported(String what) {
         return unsupported(what, new Throwable().getStackTrace());

@@ -35,6 +35,8 @@ class Connection:
         self._received = bytearray()
         self._unsent: deque[tuple[memoryview, str, str]] = deque()
         self.is_closed = False
+        self.reads = 0
+        self.heard_at = _reactor.now()
         self._await_bytes()
 
     def send(self, frame: Frame, name: str, text: str = "") -> None:
@@ -79,8 +81,13 @@ class Connection:
             self.abort("Socket closed")
             return
         self._received += data
+        self.reads += 1
+        self.heard_at = _reactor.now()
         while not self.is_closed and (frame := self._next_frame()):
-            self._on_frame(frame)
+            if frame == _frames.PING:
+                self.send(_frames.PING_REPLY, "GrpcPingReply")
+            elif frame != _frames.PING_REPLY:
+                self._on_frame(frame)
         self._await_bytes()
 
     def _next_frame(self) -> Frame | None:

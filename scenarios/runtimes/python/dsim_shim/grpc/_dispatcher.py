@@ -11,6 +11,7 @@ from . import _notices, _reactor
 from ._connection import Connection
 from ._frames import Frame
 from ._handlers import GenericRpcHandler, HandlerCallDetails
+from ._keep_alive import keep_alive
 from ._server_call import ServerCall
 from ._settings import Options, parse_target
 from ._values import Outcome, Pairs, StatusCode
@@ -112,6 +113,7 @@ class _Client:
         self._connection = Connection(stream, dispatcher.place, self._on_frame, self._on_end)
         # Like the SETTINGS frame of HTTP/2, this shows that the server runs. A paused server accepts connections too.
         self._connection.send(Frame(0), "GrpcReady")
+        keep_alive(self._connection, dispatcher.options, self.running_calls)
 
     def _on_frame(self, frame: Frame) -> None:
         if frame.path:

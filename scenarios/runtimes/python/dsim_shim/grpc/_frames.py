@@ -15,7 +15,7 @@ _NO_BODY = -1
 
 class Frame(NamedTuple):
     call: int
-    """The number of the call on its connection, or 0 in the greeting of a server."""
+    """The number of the call on its connection, 0 in the greeting of a server, and negative for keep-alive."""
 
     path: str = ""
     """The method, such as `/lab.Raft/Vote`. Only the frame that opens a call has it."""
@@ -29,6 +29,10 @@ class Frame(NamedTuple):
 
     outcome: Outcome | None = None
     """An outcome ends the call. From a client, it is a cancellation."""
+
+
+PING = Frame(-1)
+PING_REPLY = Frame(-2)
 
 
 def encode(frame: Frame) -> bytes:

@@ -13,6 +13,7 @@ from dsim_shim import reports
 from . import _notices, _reactor
 from ._connection import Connection
 from ._frames import Frame
+from ._keep_alive import keep_alive
 from ._settings import Options, parse_target
 from ._values import ChannelConnectivity, Outcome, Pairs, StatusCode
 
@@ -87,11 +88,13 @@ class Subchannel:
         def is_settled() -> bool:
             return connection.is_closed or self.state is ChannelConnectivity.READY
 
-        def give_up() -> None:
-            if not is_settled():
+        def settle() -> None:
+            if is_settled():
+                keep_alive(connection, self.options, lambda: self.calls)
+            else:
                 connection.abort("Timeout occurred")
 
-        _reactor.when(is_settled, give_up, max(self._retry_at, _reactor.now() + self.options.connect_timeout))
+        _reactor.when(is_settled, settle, max(self._retry_at, _reactor.now() + self.options.connect_timeout))
 
     def _on_frame(self, frame: Frame) -> None:
         if not frame.call:

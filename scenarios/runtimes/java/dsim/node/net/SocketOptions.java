@@ -13,6 +13,7 @@ final class SocketOptions {
     static void onSet(SocketOption<?> option, Object value) {
         if (Edition.has(Behaviour.SOCKET_OPTION_WARNINGS) && !isSilent(option.name(), value)) {
             Reports.warn(option.name(), "the socket option " + option.name() + " is not simulated");
+            Reports.ignored("the socket option " + option.name());
         }
     }
 

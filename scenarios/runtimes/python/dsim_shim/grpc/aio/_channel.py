@@ -22,11 +22,13 @@ def _require_open(lease: Lease) -> None:
 class MultiCallable(Subscriptable):
     """One method of a stub. `ClientCall` lists the arguments of a call."""
 
-    def __init__(self, method: Method) -> None:
+    def __init__(self, method: Method, home: _loop.Home) -> None:
+        self._home = home
         self._remote = method
 
     def __call__(self, *args: Any, **options: Any) -> Call:
         _require_open(self._remote.lease)
+        self._home.require_current()
         call = ClientCall(self._remote, *args, **options)
         if self._remote.streams_requests:
             return StreamStreamCall(call) if self._remote.streams_responses else StreamUnaryCall(call)
@@ -38,10 +40,11 @@ class Channel(BaseChannel[MultiCallable]):
         self, target: str, options: Pairs = None, compression: object = None, interceptors: object = None
     ) -> None:
         _notices.refuse_interceptors(interceptors)
+        self._home = _loop.Home()
         self._lease = Lease(target, options)
 
     def _stub(self, method: Method) -> MultiCallable:
-        return MultiCallable(method)
+        return MultiCallable(method, self._home)
 
     def get_state(self, try_to_connect: bool = False) -> ChannelConnectivity:
         state = self._lease.state()
@@ -51,6 +54,7 @@ class Channel(BaseChannel[MultiCallable]):
 
     async def wait_for_state_change(self, last_observed_state: ChannelConnectivity) -> None:
         _require_open(self._lease)
+        self._home.require_current()
         await _loop.until(lambda: self._lease.state() is not last_observed_state)
 
     async def channel_ready(self) -> None:

@@ -4,8 +4,33 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import warnings
+
+from dsim_shim import edition
 
 from .. import _reactor
+
+
+class Home:
+    """The event loop in which a channel or server was created. As in grpcio, no other loop can wait for it."""
+
+    def __init__(self) -> None:
+        self._loop = _working_loop() if edition.has("GRPC_EVENT_LOOPS") else None
+
+    def require_current(self) -> None:
+        if self._loop and self._loop.is_closed():
+            raise RuntimeError("Event loop is closed")
+        if self._loop and asyncio._get_running_loop() not in (None, self._loop):
+            raise RuntimeError(
+                "Task got Future attached to a different loop. "
+                "Create a channel or server of grpc.aio inside the event loop that uses it"
+            )
+
+
+def _working_loop() -> asyncio.AbstractEventLoop:
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", DeprecationWarning)
+        return asyncio.get_event_loop()
 
 
 def call_in(loop: asyncio.AbstractEventLoop, action: _reactor.Action) -> None:

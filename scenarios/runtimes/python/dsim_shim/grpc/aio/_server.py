@@ -85,8 +85,10 @@ class Server(BaseServer):
     def __init__(self, migration_thread_pool: Executor | None = None, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self._pool = migration_thread_pool
+        self._home = _loop.Home()
 
     async def start(self) -> None:
+        self._home.require_current()
         loop = asyncio.get_running_loop()
         self._dispatcher.start(lambda call: _loop.call_in(loop, lambda: self._run_handler(call)))
 

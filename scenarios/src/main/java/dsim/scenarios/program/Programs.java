@@ -34,6 +34,7 @@ public interface Programs extends AutoCloseable {
      * The warnings and counts that the programs add to the result of their run.
      *
      * @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
+     * @param ignored the settings of the programs that dsim has not simulated, which may also explain a failure
      * @param counts further metrics by name
      * @param fixed what no group has varied
      * @param idleRules the warnings, among all, that are about rules of {@code watch} without a match
@@ -44,6 +45,7 @@ public interface Programs extends AutoCloseable {
             ImmutableList<String> idleRules,
             ImmutableList<Gap> gaps,
             Optional<String> lockWaits,
+            ImmutableList<String> ignored,
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,
             ProgramSettings.Edition edition) {}

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import java.util.List;
 
 /**
- * The command line of a program: {@code [NAME=VALUE ...] FILE [ARGUMENT ...]}, or {@code -m MODULE} in the place of the file.
+ * The command line of a program: {@code [NAME=VALUE ...] [-u] [-B] FILE [ARGUMENT ...]}, or {@code -m MODULE} in the place of the file.
  *
  * @param file the source file, also if the command names a module
  * @param module empty for a file
@@ -21,11 +21,16 @@ public record PythonCommand(
     public static PythonCommand parse(String line) {
         List<String> words = CommandWords.split(line);
         ImmutableMap<String, String> environment = CommandWords.takeVariables(words);
+        while (!words.isEmpty() && words.get(0).matches("-[uB]+")) {
+            words.remove(0); // a node's output is never buffered, and it writes no compiled files
+        }
         String first = words.isEmpty() ? "" : words.remove(0);
-        String module = first.equals("-m") && !words.isEmpty() ? words.remove(0) : "";
-        if (module.isEmpty() && first.matches("|-.*|python[0-9.]*")) {
+        String module = first.matches("-[uB]*m") && !words.isEmpty() ? words.remove(0) : "";
+        if (module.isEmpty() && first.startsWith("-") && !first.equals("-m")) {
+            throw new IllegalArgumentException("the option '" + first + "' is not supported; there are -m, -u and -B");
+        } else if (module.isEmpty() && first.matches("|-m|python[0-9.]*")) {
             throw new IllegalArgumentException(
-                    "expected a file and its arguments, such as 'server.py 5000', without 'python' and its options");
+                    "expected a file and its arguments, such as 'server.py 5000', without 'python'");
         }
         String file = module.isEmpty() ? first : module.replace('.', '/') + ".py";
         return new PythonCommand(environment, file, module, ImmutableList.copyOf(words));

@@ -149,6 +149,13 @@ final class ProgramRun implements TraceSink {
                     ImmutableList.of(Variation.nouns(findings.fixed()) + "; 'hunt' varies them"));
             sections.add(line, Answer.of().showing(line));
         }
+        if (outcome != Status.PASS && !findings.ignored().isEmpty()) {
+            String sentence = "dsim does not simulate " + String.join(" or ", findings.ignored())
+                    + ", so the program may work on a real machine.";
+            sections.add(
+                    new Paragraphs("notSimulated", "Not simulated", findings.ignored()),
+                    new Answer(ImmutableList.of(sentence), ImmutableList.of()));
+        }
         if (outcome == Status.FAIL && findings.lockWaits().isPresent()) {
             Section line = new Paragraphs(
                     "lockWaits", "Locks", ImmutableList.of(findings.lockWaits().get()));

@@ -18,6 +18,7 @@ final class Binding {
     SocketBuffers buffers = SocketBuffers.DEFAULT;
 
     KeepAlive.Options keepAlive = KeepAlive.Options.OFF;
+    long userTimeoutNanos;
 
     /** The memory of the datagrams that it has not read. */
     private int usedBytes;

@@ -37,6 +37,9 @@ final class KeepAlive {
         /** The time since which all sent data has been acknowledged. Linux sends no probes while it repeats data. */
         long idleSince();
 
+        /** The value of {@code TCP_USER_TIMEOUT}; 0 if it is not set. */
+        long userTimeoutNanos();
+
         void probe(long id);
 
         void onTimeout();
@@ -102,6 +105,12 @@ final class KeepAlive {
         return Mix.finish(Mix.step(Mix.step(node.key(), socket), kernel.now()));
     }
 
+    /** As in Linux, a user timeout takes the place of the number of probes. */
+    private boolean hasWaitedEnough() {
+        long limit = connection.userTimeoutNanos();
+        return limit > 0 ? unanswered > 0 && kernel.now() - silentSince() >= limit : unanswered >= options.probes;
+    }
+
     private void onTimer() {
         if (kernel.now() != dueAt || !connection.isOpen()) {
             return;
@@ -110,7 +119,7 @@ final class KeepAlive {
         if (kernel.now() < firstProbeAt) {
             unanswered = 0;
             wakeAt(firstProbeAt);
-        } else if (unanswered >= options.probes) {
+        } else if (hasWaitedEnough()) {
             connection.onTimeout();
         } else {
             unanswered++;

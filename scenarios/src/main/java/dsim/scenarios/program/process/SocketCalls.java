@@ -9,6 +9,7 @@ import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.SocketEvent;
 import dsim.trace.Payload;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalInt;
@@ -27,6 +28,7 @@ final class SocketCalls {
 
     private int messages;
     private long bytesSent;
+    private boolean hasUserTimeout;
 
     SocketCalls(RunState run, ProgramNode node, Machine machine, NodeConnection process) {
         this.machine = machine;
@@ -142,6 +144,17 @@ final class SocketCalls {
                 Integer.parseInt(words.get(2)),
                 Integer.parseInt(words.get(3)),
                 Integer.parseInt(words.get(4)));
+    }
+
+    /** The process has set {@code TCP_USER_TIMEOUT}. Not traced. */
+    void setUserTimeout(List<String> words) {
+        hasUserTimeout = true;
+        untracedHost.setUserTimeout(socket(words), Duration.ofMillis(Long.parseLong(words.get(1))));
+    }
+
+    /** Whether Linux might have ended a connection whose peer does not read. The simulated sender waits for ever. */
+    boolean hasStalledWithUserTimeout() {
+        return hasUserTimeout && !untracedHost.stalls().isEmpty();
     }
 
     /**
