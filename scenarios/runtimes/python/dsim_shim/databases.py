@@ -40,7 +40,7 @@ def _on_disk(name: str) -> str:
     for path in (*(name + suffix for suffix in _COMPANIONS), name):
         if not path.endswith("-shm"):  # an index, which SQLite rebuilds
             files.report_input(path)
-        real = files.to_write(path)
+        real = files.to_write(path, "DATABASE")
         timestamps.databases.add(real)
     return real
 
@@ -115,6 +115,7 @@ def _announce_syncs(table: Any) -> None:
             copy = copies.setdefault(methods.value, methods_type(*methods_type.from_address(methods.value)))
             copy[_X_SYNC], paths[file] = c.cast(sync, c.c_void_p), c.c_char_p(name).value
             methods.value = c.addressof(copy)
+            syncs.before_change("DATABASE", paths[file] or b"")
         return int(status)
 
     sync, open_file = c.CFUNCTYPE(c.c_int, c.c_void_p, c.c_int)(on_sync), open_function(on_open)

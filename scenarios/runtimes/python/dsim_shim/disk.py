@@ -84,10 +84,12 @@ def copy_of(original: Inode) -> str:
 
 
 def hidden_links(status: os.stat_result) -> int:
-    """How many of the links to a file of the node are not the program's."""
-    with contextlib.suppress(OSError):
-        return int(inode(lstat(_record("copy", inode(status)))) == inode(status))
-    return 0
+    """How many of the links to a file of the node are not the program's. `DurableFile.java` makes one of them."""
+    count = 0
+    for path in (_record("copy", inode(status)), os.path.join(top, f"durable-{status.st_ino}")):
+        with contextlib.suppress(OSError):
+            count += inode(lstat(path)) == inode(status)
+    return count
 
 
 def inode_to_show(status: os.stat_result) -> Inode:

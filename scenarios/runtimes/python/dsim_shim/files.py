@@ -31,16 +31,22 @@ _RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 _open_files: list[weakref.ref[Any]] = []
 
 
-def to_write(path: str) -> str:
+def to_write(path: str, kind: str = "ENTRY") -> str:
     """The real path for an operation that changes an entry of the node's disk."""
-    if disk.is_device(disk.to_read(path)):
+    view = disk.to_read(path)
+    if disk.is_device(view):
         reports.unsupported("changing " + disk.absolute(path))
     timestamps.settle()
+    syncs.before_change(kind, view)
     real = disk.to_write(path)
     originals.follow_copies()
     if real:
         timestamps.before_change(real)
     return real
+
+
+def _to_move(path: str) -> str:
+    return to_write(path, "MOVE")
 
 
 def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *names: str) -> Callable[..., Any]:
@@ -270,7 +276,7 @@ def install() -> None:
     for names, translate, parameters in (
         ("access statvfs pathconf getxattr", disk.to_read, ("path",)),
         ("mkdir rmdir remove unlink utime truncate chmod fchmod lchmod chown fchown lchown", to_write, ("path",)),
-        ("rename replace link", to_write, ("src", "dst")),
+        ("rename replace link", _to_move, ("src", "dst")),
     ):
         for name in filter(vars(os).__contains__, names.split()):
             simulated[name] = _on_disk(getattr(os, name), translate, *parameters)

@@ -7,7 +7,7 @@ import os
 from os import close, dup2, fstat, lseek
 from os import open as real_open
 
-from . import disk, reports
+from . import disk, reports, syncs
 
 _paths: dict[disk.Inode, str] = {}
 """The files that this process has opened: the path of each that is the user's, and "" for each of the node."""
@@ -72,5 +72,6 @@ def make_own(descriptor: int, call: str) -> None:
     if path is None or disk.is_device(path):
         reports.unsupported(f"{call} on a descriptor that is no file from open()")
     if path:
+        syncs.before_change("ENTRY", disk.to_read(path))
         _move(descriptor, disk.to_write(path))
         follow_copies()

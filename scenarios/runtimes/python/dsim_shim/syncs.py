@@ -26,6 +26,12 @@ def _announce(call: str, inode: int) -> None:
         scheduler.wait(None, millis / 1000)
 
 
+def before_change(kind: str, real: str | bytes) -> None:
+    """Announces a path that may change. `ChangedPath.java` describes the kinds."""
+    if is_on and real and b"\0" not in (path := os.fsencode(real)):
+        channel.note("changes", kind, path.hex())
+
+
 def in_native_code(path: bytes) -> None:
     """The caller may hold a real lock, so it must not wait if another thread could run into that lock."""
     _announce("SYNC_AT_ONCE" if _thread._count() else "SYNC", stat(path).st_ino)

@@ -202,6 +202,9 @@ public final class Disk {
             throw Reports.unsupported("changing " + absolute);
         }
         stampChanged();
+        if (announcesSyncs) {
+            Syncs.beforeChange(viewOf(absolute));
+        }
         Path real = top;
         for (Path name : top.relativize(viewOf(absolute))) {
             real = real.resolve(name);
@@ -257,6 +260,11 @@ public final class Disk {
         if (announcesSyncs && Files.isRegularFile(link)) {
             Syncs.announce("SYNC_AT_ONCE", Syncs.inode(link));
         }
+    }
+
+    /** Whether dsim keeps a hard link to a file, in order to simulate a power loss. */
+    boolean hasHiddenLink(long inode) {
+        return Files.exists(top.resolve("durable-" + Long.toUnsignedString(inode)));
     }
 
     /** Whether a real path without links leads to a file or directory of the node. */

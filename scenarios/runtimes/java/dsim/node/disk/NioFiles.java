@@ -36,6 +36,8 @@ public final class NioFiles {
     private static final String CALLS = "sun/nio/fs/UnixNativeDispatcher.";
     private static final String ATTRIBUTES = "sun/nio/fs/UnixFileAttributes.";
     private static final String STORE = "sun/nio/fs/UnixFileStore.";
+
+    /** {@code O_ACCMODE}, which is the same on Linux and macOS. */
     private static final int ACCESS_MODE = 3;
 
     /** The names that each open directory has left. */
@@ -97,7 +99,7 @@ public final class NioFiles {
         Access access = Access.latest();
         if (access != null && access.isChange()) {
             FileOutput.onOpen(descriptor, access);
-            Syncs.onOpen(descriptor, (openFlags & Syncs.O_TRUNC) != 0, (openFlags & Syncs.O_DSYNC) != 0);
+            Syncs.onOpen(descriptor, openFlags);
         } else if (access != null) {
             access.onRead();
         }

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 /** Tells dsim what the program makes durable. See {@code DurableDisk}. */
 public final class Syncs {
 
-    /** The values of Linux. {@code O_SYNC} includes {@code O_DSYNC}. */
-    static final int O_TRUNC = 0x200;
-
-    static final int O_DSYNC = 0x1000;
-
+    /** The modes of {@link RandomAccessFile}, which are the same on every system. */
     private static final int RWS_OR_RWD = 4 | 8;
+
     private static final String FILES = "sun/nio/ch/FileDispatcherImpl.";
     private static final String UNIX_FILES = "sun/nio/ch/UnixFileDispatcherImpl.";
 
     /** The inode of each mapping, whose file may be closed by now. */
     private static final Map<FileDescriptor, Object> MAPPED = new WeakHashMap<>();
+
+    /** How many of the next changed paths belong to a renaming. */
+    private static int movedPaths;
 
     private Syncs() {}
 
@@ -57,7 +57,37 @@ public final class Syncs {
         }
     }
 
-    static void onOpen(int descriptor, boolean truncates, boolean writesThrough) {
+    /** Announces a real path that the program may create or remove. See {@code ChangedPath}. */
+    static void beforeChange(Path real) {
+        Channel.sendAhead("changes", movedPaths > 0 ? "MOVE" : "ENTRY", Channel.encode(real.toString()));
+        movedPaths = Math.max(0, movedPaths - 1);
+    }
+
+    @Hook(
+            at = ENTRY,
+            of = {"java/io/File.renameTo", "sun/nio/fs/UnixNativeDispatcher.rename"})
+    public static void beforeRenaming() {
+        if (isOn()) {
+            movedPaths = 2;
+        }
+    }
+
+    @Hook(at = BODY, of = "sun/nio/fs/UnixFileAttributes.nlink", withThis = true)
+    public static int visibleLinks(Object attributes) {
+        long inode = PrivateField.INODE.getLong(attributes);
+        return PrivateField.LINKS.getInt(attributes)
+                - (isOn() && Disk.apply(disk -> disk.hasHiddenLink(inode)) ? 1 : 0);
+    }
+
+    /** Takes the flags of the system call {@code open}, whose numbers differ between Linux and macOS. */
+    static void onOpen(int descriptor, int flags) {
+        if (isOn()) {
+            int synchronous = PrivateField.O_SYNC.getConstant() | PrivateField.O_DSYNC.getConstant();
+            onOpen(descriptor, (flags & PrivateField.O_TRUNC.getConstant()) != 0, (flags & synchronous) != 0);
+        }
+    }
+
+    private static void onOpen(int descriptor, boolean truncates, boolean writesThrough) {
         if (isOn() && (truncates || writesThrough)) {
             announce(writesThrough ? "OPEN_SYNCHRONOUS" : "TRUNCATED", inode(descriptor));
         }

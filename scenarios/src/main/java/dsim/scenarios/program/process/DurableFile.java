@@ -9,6 +9,7 @@ import dsim.scenarios.program.ProgramObservation.Unsynced;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -19,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One file of a {@link DurableDisk}, under any name, with the content that is safe. The file is kept open, so that it can be read
- * after its removal, and so that no other file gets its inode number.
+ * One file of a {@link DurableDisk}, under any name, with the content that is safe. The file gets a hard link that
+ * the runtimes hide from the program, so that it can be read after its removal, and so that no other file gets its inode number.
  */
 final class DurableFile implements DiskEntry {
 
@@ -34,7 +35,8 @@ final class DurableFile implements DiskEntry {
     /** Copying a file of this size takes less than a millisecond. */
     private static final long SMALL_BYTES = 1 << 20;
 
-    private final FileChannel file;
+    final String inode;
+    private final Path link;
     private final Set<PosixFilePermission> permissions;
     private FileContent safe = FileContent.EMPTY;
 
@@ -50,11 +52,33 @@ final class DurableFile implements DiskEntry {
     /** Whether each write is synced, as with {@code O_SYNC}. */
     boolean writesThrough;
 
-    DurableFile(Path path) throws IOException {
-        permissions = Files.getPosixFilePermissions(path);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-        file = FileChannel.open(path, READ, WRITE, NOFOLLOW_LINKS);
-        Files.setPosixFilePermissions(path, permissions);
+    DurableFile(Path path, String inode, Path top) throws IOException {
+        this.inode = inode;
+        this.permissions = Files.getPosixFilePermissions(path);
+        this.link = Files.createLink(top.resolve("durable-" + inode), path);
+    }
+
+    /** Opens the file, whatever permissions the program has given it. */
+    private FileChannel open() throws IOException {
+        try {
+            return FileChannel.open(link, READ, WRITE, NOFOLLOW_LINKS);
+        } catch (AccessDeniedException e) {
+            Set<PosixFilePermission> present = Files.getPosixFilePermissions(link);
+            Files.setPosixFilePermissions(link, PosixFilePermissions.fromString("rw-------"));
+            FileChannel file = FileChannel.open(link, READ, WRITE, NOFOLLOW_LINKS);
+            Files.setPosixFilePermissions(link, present);
+            return file;
+        }
+    }
+
+    private FileContent read() throws IOException {
+        try (FileChannel file = open()) {
+            return FileContent.of(file);
+        }
+    }
+
+    boolean owesCopy() {
+        return owesCopy;
     }
 
     void sync(long leftNanos) throws IOException {
@@ -69,9 +93,9 @@ final class DurableFile implements DiskEntry {
      */
     boolean copyIfDue(long leftNanos) throws IOException {
         boolean isDue = owesCopy
-                && (leftNanos <= Math.max(DurableDisk.STALL_NANOS, leftAtCopy / 2) || file.size() <= SMALL_BYTES);
+                && (leftNanos <= Math.max(DurableDisk.STALL_NANOS, leftAtCopy / 2) || Files.size(link) <= SMALL_BYTES);
         if (isDue) {
-            safe = FileContent.of(file);
+            safe = read();
             leftAtCopy = leftNanos;
             owesCopy = false;
             truncatedTo = Long.MAX_VALUE;
@@ -80,7 +104,7 @@ final class DurableFile implements DiskEntry {
     }
 
     void onTruncated() throws IOException {
-        truncatedTo = Math.min(truncatedTo, file.size());
+        truncatedTo = Math.min(truncatedTo, Files.size(link));
     }
 
     /** Makes sure that the bytes that were cut off never return. */
@@ -99,32 +123,35 @@ final class DurableFile implements DiskEntry {
         if (kept == Kept.ALL || isAllSafe()) {
             return Optional.empty();
         }
-        FileContent written = FileContent.of(file);
+        FileContent written = read();
         NavigableMap<Long, Integer> changes = written.changesSince(safe);
         if (changes.isEmpty() && written.size() == safe.size()) {
             return Optional.empty();
         }
         boolean isTorn = kept == Kept.SOME && !changes.isEmpty() && written.size() >= safe.size();
         long from = isTorn ? List.copyOf(changes.keySet()).get(random.below(changes.size())) : 0;
-        safe.writeTo(file, from);
+        try (FileChannel file = open()) {
+            safe.writeTo(file, from);
+        }
         long bytes = changes.tailMap(from).values().stream()
                 .mapToLong(Integer::longValue)
                 .sum();
-        Unsynced.Effect effect = file.size() == 0 ? Unsynced.Effect.EMPTIED : Unsynced.Effect.BYTES_LOST;
+        Unsynced.Effect effect = Files.size(link) == 0 ? Unsynced.Effect.EMPTIED : Unsynced.Effect.BYTES_LOST;
         return Optional.of(new Unsynced(bytes == 0 ? Unsynced.Effect.RESIZING_UNDONE : effect, name, bytes));
     }
 
     /** Creates the file again after it has lost all its names. */
     void recreate(Path path) throws IOException {
         try (FileChannel copy = FileChannel.open(Files.createFile(path), WRITE)) {
-            FileContent.of(file).writeTo(copy, 0);
+            read().writeTo(copy, 0);
         }
         Files.setPosixFilePermissions(path, permissions);
     }
 
     void close() {
+        owesCopy = false;
         try {
-            file.close();
+            Files.deleteIfExists(link);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -38,7 +38,13 @@ class DurableDiskTest {
             file = Files.createDirectories(top.resolve("work")).resolve("file");
         }
 
+        private void announceChanges() {
+            disk.beforeChange(
+                    new ChangedPath(ChangedPath.Kind.MOVE, file.resolve("..").normalize()));
+        }
+
         void step(long millisBeforeLoss) {
+            announceChanges();
             now = LOSS - millisBeforeLoss * 1_000_000;
             disk.beforeStep(now, OptionalLong.of(LOSS));
         }
@@ -48,10 +54,12 @@ class DurableDiskTest {
         }
 
         long announce(DurableDisk.Call call, Path path) throws IOException {
+            announceChanges();
             return disk.announce(now, call, Files.getAttribute(path, "unix:ino").toString());
         }
 
         List<Unsynced> losePower() {
+            announceChanges();
             return disk.losePower(LOSS, Instant.EPOCH);
         }
     }
