@@ -42,6 +42,7 @@ from . import (
     syncs,
     terminal,
     threads,
+    timestamps,
 )
 from .patching import replace
 
@@ -76,6 +77,13 @@ def _on_idle(deadline: int) -> None:
 def _idle(deadline: int) -> None:
     channel.send("idle", deadline, *endpoints.with_unread_data())
     _await_step()
+
+
+def _halt_if_due() -> None:
+    """Ends the step in the middle of a thread, if the latest line has set off a crash or pause of this node."""
+    if channel.ask("halts"):
+        timestamps.settle()
+        _idle(0)
 
 
 def _report_threads() -> NoReturn:
@@ -123,6 +131,8 @@ def _prepare(setup: dict[str, Any]) -> None:
         debugging.start()
     if edition.has("GRPC"):
         grpc_import.start()
+    if setup["asksAtLines"]:
+        terminal.line_listeners.append(_halt_if_due)
     if syncs.is_on:
         syncs.start()
 

@@ -6,6 +6,7 @@ import errno
 import io
 import os
 import sys
+from collections.abc import Callable
 from os import read as real_read
 from os import write as real_write
 from typing import Any
@@ -18,6 +19,9 @@ LINE_MAX = (1 << 20) + 1
 
 UNFINISHED_MAX = 2 * LINE_MAX
 SHORT_UNFINISHED_MAX = 1 << 14
+
+line_listeners: list[Callable[[], None]] = []
+"""These listeners are called after each line has been reported."""
 
 
 class Keyboard:
@@ -45,6 +49,8 @@ class Lines:
         for line in lines:
             if line.strip():
                 channel.send("print", reports.portable(self._file), reports.portable(line, length_max))
+                for listener in line_listeners:
+                    listener()
         if self._unfinished.tell() > (UNFINISHED_MAX if is_whole else SHORT_UNFINISHED_MAX):
             self.end_line()
 

@@ -121,6 +121,8 @@ public enum Behaviour {
     GRPC_KEEP_ALIVE(6),
     /** A channel or server of {@code grpc.aio} works only in the event loop in which it was created. */
     GRPC_EVENT_LOOPS(6),
+    /** A crash or pause with {@code when} stops the node at the printed line that has met the condition. */
+    FAULTS_AT_LINES(6),
     ;
 
     private final int firstEdition;

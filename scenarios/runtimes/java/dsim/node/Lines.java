@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the lines of an output, except blank ones. */
 public final class Lines extends OutputStream {
@@ -14,12 +15,19 @@ public final class Lines extends OutputStream {
     private static final int UNFINISHED_MAX = 4 * LINE_MAX;
     private static final int SHORT_UNFINISHED_MAX = 1 << 14;
 
+    private static @Nullable Runnable listener;
+
     private final String file;
     private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
 
     /** The name of the file is empty for the terminal. */
     public Lines(String file) {
         this.file = file;
+    }
+
+    /** Sets the action that follows the report of each line. */
+    public static void afterEach(Runnable action) {
+        listener = action;
     }
 
     @Override
@@ -49,6 +57,9 @@ public final class Lines extends OutputStream {
                     "print",
                     Reports.portable(file),
                     Edition.has(Behaviour.WHOLE_LINES) ? Reports.portable(line, LINE_MAX) : Reports.portable(line));
+            if (listener != null) {
+                listener.run();
+            }
         }
     }
 }

@@ -10,6 +10,7 @@ import dsim.node.Clock;
 import dsim.node.Edition;
 import dsim.node.Entropy;
 import dsim.node.Hook;
+import dsim.node.Lines;
 import dsim.node.Reports;
 import dsim.node.Scheduler;
 import dsim.node.StuckThreads;
@@ -64,6 +65,9 @@ public final class Node {
 if (Edition.has(Behaviour.STUCK_THREADS)) {
 StuckThreads.start();
         }
+        if (setup.isTrue("asksAtLines")) {
+            Lines.afterEach(new HaltIfDue());
+        }
         if (setup.isTrue("preemptive")) {
             Switches.start(setup.number("seed"), setup.list("switches"));
         }
@@ -82,6 +86,20 @@ StuckThreads.start();
         StuckThreads.onIdle();
         endStep("idle", deadline == Scheduler.NEVER ? -1 : deadline);
         awaitStep();
+    }
+
+    /**
+     * Ends the step in the middle of a thread, if the latest line has set off a crash or pause of this node. Linking a lambda
+     * could use up identity hashes, so that the fault would change the run before it begins.
+     */
+    private static final class HaltIfDue implements Runnable {
+        @Override
+        public void run() {
+            if (!Channel.ask("halts").isEmpty()) {
+                endStep("idle", 0);
+                awaitStep();
+            }
+        }
     }
 
     private static void endStep(String command, long value) {

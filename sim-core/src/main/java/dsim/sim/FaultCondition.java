@@ -71,6 +71,10 @@ final class FaultCondition implements TraceSink {
         return isMet;
     }
 
+    boolean isMet() {
+        return isMet;
+    }
+
     /** The node whose event has made the condition true, or {@link TraceEvent#noNode()}. */
     Address trigger() {
         return trigger;
