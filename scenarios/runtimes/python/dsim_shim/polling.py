@@ -50,6 +50,7 @@ def _events(descriptor: int) -> int:
 
 def _wait(is_ready: Callable[[], object], seconds: float | None) -> None:
     scheduler.current.multiplexes = True
+    scheduler.report_concurrency()
     if seconds == 0:  # an event loop does this between its callbacks
         scheduler.charge(scheduler.POLL_WORK // 10)
     else:

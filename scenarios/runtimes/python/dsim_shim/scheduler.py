@@ -6,13 +6,14 @@ Threads are real, but each runs only while it holds its baton. The seed picks am
 from __future__ import annotations
 
 import _random
+import functools
 import gc
 import itertools
 from _thread import allocate_lock, get_ident
 from collections.abc import Callable
 from typing import Any
 
-from . import reports
+from . import channel, reports
 
 MILLISECOND = 1_000_000
 LONGEST_WAIT_SECONDS = 1e9
@@ -189,8 +190,15 @@ def charge(work: int = 1) -> None:
         nap((10 if task.naps < NAPS_UNTIL_WARNING else 100) * MILLISECOND)
 
 
+@functools.cache
+def report_concurrency() -> None:
+    """Tells dsim once that the program has several threads or serves several sockets, so that switches matter."""
+    channel.note("concurrent")
+
+
 def spawn(task: Task) -> None:
     """Runs a new thread first. As in CPython, it keeps the processor at least until its first system call."""
+    report_concurrency()
     task.is_new = True
     tasks.append(task)
     _switch(task)

@@ -218,6 +218,7 @@ public final class Scheduler {
             Task task = new Task();
             task.thread = child;
             TASKS.add(task);
+            Switches.reportConcurrency();
         }
     }
 

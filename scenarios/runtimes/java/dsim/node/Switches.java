@@ -45,6 +45,7 @@ public final class Switches {
     private static final Set<String> LINES = new HashSet<>();
     private static boolean isOn;
     private static boolean hasSelector;
+    private static boolean hasReported;
     private static long seed;
     private static long budget = LONGEST_STALL_NANOS;
     private static long refilledAt;
@@ -61,6 +62,15 @@ public final class Switches {
     /** A single thread stalls too if it serves several sockets, since it then finds their events in another order. */
     public static void onSelect() {
         hasSelector = true;
+        reportConcurrency();
+    }
+
+    /** Tells dsim once that switches can matter to this program. Of the threads, one is the runtime's. */
+    static void reportConcurrency() {
+        if (!hasReported && (Scheduler.TASKS.size() > 2 || hasSelector)) {
+            hasReported = true;
+            Channel.sendAhead("concurrent");
+        }
     }
 
     static boolean isOn() {

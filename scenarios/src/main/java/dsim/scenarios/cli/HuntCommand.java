@@ -21,6 +21,7 @@ import dsim.scenarios.hunt.HuntReport;
 import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.hunt.SeedSearch;
 import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.hunt.ThreadUse;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
@@ -125,9 +126,11 @@ final class HuntCommand implements Callable<Integer> {
         Optional<Shrinker.Failing> repeated = failing.flatMap(first -> stages.call(
                         () -> "repeating seed " + first.seed(), () -> Shrinker.repeated(draft, first, "hunt")))
                 .flatMap(Function.identity());
+        ThreadUse threads = new ThreadUse();
         Optional<String> difference = stages.call(
                         () -> "repeating seeds",
-                        () -> Repetition.difference(seedSearch, repeated.map(Shrinker.Failing::result), interruption))
+                        () -> Repetition.difference(
+                                seedSearch, repeated.map(Shrinker.Failing::result), interruption, threads))
                 .flatMap(Function.identity());
         boolean isClean = failing.isEmpty() && !interruption.isWanted();
         Optional<String> miss = isClean
@@ -147,7 +150,8 @@ final class HuntCommand implements Callable<Integer> {
                         Stream.of(difference, miss, shortLatency(draft, result))
                                 .flatMap(Optional::stream)
                                 .collect(ImmutableList.toImmutableList()),
-                        result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of())
+                        result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of(),
+                        threads.isConcurrent())
                 .document(written.sections(), interruption.isWanted())
                 .withNext(written.next());
     }

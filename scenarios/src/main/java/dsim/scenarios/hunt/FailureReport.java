@@ -9,6 +9,7 @@ import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
@@ -95,7 +96,10 @@ public final class FailureReport {
                     assumptions));
         }
         sections.add(new Listing("test", "As a test", test(smallest, file)));
-        return sections.add(answer(smallest, file)).build();
+        return sections.add(
+                        answer(smallest, file),
+                        IgnoredSettings.answer(smallest.result().sections()))
+                .build();
     }
 
     private static Answer answer(Shrinker.Failing smallest, String file) {

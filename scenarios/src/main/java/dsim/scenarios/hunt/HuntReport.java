@@ -30,14 +30,18 @@ public final class HuntReport {
     private final Outcomes outcomes;
     private final ImmutableList<String> doubts;
     private final ImmutableList<String> switches;
+    private final boolean isConcurrent;
 
     /**
      * Creates a report.
      *
      * @param doubts warnings about the hunt as a whole
      * @param switches sentences that say in which code threads switch
+     * @param isConcurrent whether switches can matter to any of the programs
      */
-    public HuntReport(Hunt.Result result, ImmutableList<String> doubts, ImmutableList<String> switches) {
+    public HuntReport(
+            Hunt.Result result, ImmutableList<String> doubts, ImmutableList<String> switches, boolean isConcurrent) {
+        this.isConcurrent = isConcurrent;
         this.switches = switches;
         this.doubts = doubts;
         this.result = result;
@@ -92,13 +96,19 @@ public final class HuntReport {
                                 ? SeedList.range(result.hunt().firstSeed(), 1).hint()
                                 : "",
                         firstOpen())
-                .showing(Iterables.toArray(
-                        Iterables.filter(all.build(), each -> !each.key().equals("warnings")), Section.class)));
+                .showing(Iterables.toArray(Iterables.filter(all.build(), this::isEvidence), Section.class)));
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
                 outcomes.verdict(Outcomes.Demand.EVERY_RUN),
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
                 all.addAll(failure).build());
+    }
+
+    /** The places of thread switches only matter as a limit of a hunt that has found nothing. Warnings are shown anyway. */
+    private boolean isEvidence(Section section) {
+        return section.key().equals("switches")
+                ? isConcurrent && result.failures().isEmpty()
+                : !section.key().equals("warnings");
     }
 
     /**

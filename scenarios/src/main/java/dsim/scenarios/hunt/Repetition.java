@@ -27,7 +27,7 @@ public final class Repetition {
      * @param repeated a repetition that was made already; if it had the same events, its seed is not run again
      * @param events may stop a run
      */
-    public static Optional<String> difference(SeedSearch search, Optional<RunResult> repeated, TraceSink events) {
+    public static Optional<String> difference(SeedSearch search, Optional<RunResult> repeated, TraceSink... events) {
         for (Map.Entry<Seed, String> sample : search.result().samples().entrySet()) {
             if (repeated.filter(run -> run.digest().equals(sample.getValue())).isPresent()) {
                 continue;

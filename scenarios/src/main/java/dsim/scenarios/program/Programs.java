@@ -2,6 +2,7 @@ package dsim.scenarios.program;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Scenario;
@@ -37,6 +38,7 @@ public interface Programs extends AutoCloseable {
      * @param ignored the settings of the programs that dsim has not simulated, which may also explain a failure
      * @param counts further metrics by name
      * @param fixed what no group has varied
+     * @param relevant the variations that could have changed this run
      * @param idleRules the warnings, among all, that are about rules of {@code watch} without a match
      * @param edition the earliest one of the groups
      */
@@ -48,6 +50,7 @@ public interface Programs extends AutoCloseable {
             ImmutableList<String> ignored,
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,
+            ImmutableSet<Variation> relevant,
             ProgramSettings.Edition edition) {}
 
     /**

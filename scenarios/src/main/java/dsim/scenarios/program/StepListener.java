@@ -20,6 +20,9 @@ public interface StepListener extends TraceSink {
     /** Called when a program with so many threads is interrupted between two steps. */
     default void onPreemption(Address node, int threads) {}
 
+    /** Called when a process first has several threads, or waits for several sockets. */
+    default void onConcurrency() {}
+
     /** Called before a program reports a syntax error that a later version of its language would not find. */
     default void onNewerSyntax(Address node) {}
 

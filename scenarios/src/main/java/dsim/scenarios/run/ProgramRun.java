@@ -21,6 +21,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Gap;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
@@ -143,18 +144,16 @@ final class ProgramRun implements TraceSink {
             }
         });
         if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
-            Section line = new Paragraphs(
-                    "notVaried",
-                    "Not varied",
-                    ImmutableList.of(Variation.nouns(findings.fixed()) + "; 'hunt' varies them"));
-            sections.add(line, Answer.of().showing(line));
+            sections.add(notVaried(findings.fixed()));
+            List<Variation> relevant = findings.fixed().stream()
+                    .filter(findings.relevant()::contains)
+                    .toList();
+            if (!relevant.isEmpty()) {
+                sections.add(Answer.of().showing(notVaried(relevant)));
+            }
         }
-        if (outcome != Status.PASS && !findings.ignored().isEmpty()) {
-            String sentence = "dsim does not simulate " + String.join(" or ", findings.ignored())
-                    + ", so the program may work on a real machine.";
-            sections.add(
-                    new Paragraphs("notSimulated", "Not simulated", findings.ignored()),
-                    new Answer(ImmutableList.of(sentence), ImmutableList.of()));
+        if (outcome != Status.PASS) {
+            sections.addAll(IgnoredSettings.sections(findings.ignored()));
         }
         if (outcome == Status.FAIL && findings.lockWaits().isPresent()) {
             Section line = new Paragraphs(
@@ -196,6 +195,11 @@ final class ProgramRun implements TraceSink {
                         claim instanceof ExpectationSpec.AtEnd bound ? Stream.of(bound.measure()) : Stream.empty());
         return Stream.concat(scenario.measures().stream(), bounded)
                 .anyMatch(metric -> metric.name().startsWith("election.messages"));
+    }
+
+    private static Section notVaried(List<Variation> variations) {
+        String advice = variations.equals(List.of(Variation.HASH)) ? "; 'hunt' varies it" : "; 'hunt' varies them";
+        return new Paragraphs("notVaried", "Not varied", ImmutableList.of(Variation.nouns(variations) + advice));
     }
 
     /** The verdicts of the run, including the checkers' verdicts. These judge only a run that has reached its end. */

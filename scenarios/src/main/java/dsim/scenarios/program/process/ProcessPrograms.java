@@ -130,6 +130,7 @@ public final class ProcessPrograms implements Programs {
                         .filter(variation ->
                                 nodes.stream().noneMatch(node -> node.config().varies(variation)))
                         .collect(ImmutableList.toImmutableList()),
+                run.relevant(),
                 edition);
     }
 

@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.Variation;
 import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Packet;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 /** Turns the TCP writes of one process into messages. It joins the parts of one message, and splits or merges as {@code writes} says. */
 final class StreamWrites {
 
+    private final RunState run;
     private final Machine machine;
     private final Host untracedHost;
     private final Function<Address, ProgramSettings.Writes> writesTo;
@@ -42,6 +44,7 @@ final class StreamWrites {
     private final Map<Integer, byte[]> prefixes = new LinkedHashMap<>();
 
     StreamWrites(RunState run, ProgramNode node, Machine machine, MessageNaming naming) {
+        this.run = run;
         this.machine = machine;
         this.untracedHost = machine.host();
         this.writesTo = run.writes(node);
@@ -52,6 +55,7 @@ final class StreamWrites {
     }
 
     void add(int socket, byte[] bytes) {
+        run.onRelevant(Variation.WRITES);
         byte[] prefix = prefixes.remove(socket);
         if (prefix != null && FrameHeaders.isLengthOf(prefix, bytes)) {
             holdOrSend(socket, Bytes.concat(prefix, bytes), prefix.length);
