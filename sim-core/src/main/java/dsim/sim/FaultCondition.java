@@ -62,7 +62,7 @@ final class FaultCondition implements TraceSink {
      * @param retry if it does not, this is called once, during the step that makes the condition true
      */
     boolean admits(long nowNanos, Runnable retry) {
-        isMet = isMet || holds();
+        isMet = isMet();
         if (isMet) {
             onBegin.accept(nowNanos);
         } else {
@@ -71,8 +71,9 @@ final class FaultCondition implements TraceSink {
         return isMet;
     }
 
+    /** Whether the fault begins as soon as it is due. Nodes that start at that very instant run before it does. */
     boolean isMet() {
-        return isMet;
+        return isMet || holds();
     }
 
     /** The node whose event has made the condition true, or {@link TraceEvent#noNode()}. */
