@@ -47,7 +47,7 @@ class GrpcOracleIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"calls", "connections", "asynchronous"})
+    @ValueSource(strings = {"calls", "connections", "asynchronous", "loops"})
     void theSimulatorPrintsTheStoredOutput(String probes) throws IOException {
         PythonLab.assumePython();
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 60s}\nnodes: {p: {python: " + probes + ".py}}");
@@ -71,7 +71,7 @@ class GrpcOracleIT {
 
     @Tag("proof")
     @ParameterizedTest
-    @ValueSource(strings = {"calls", "connections", "asynchronous"})
+    @ValueSource(strings = {"calls", "connections", "asynchronous", "loops"})
     void grpcioPrintsTheStoredOutput(String probes) throws Exception {
         assertEquals(Files.readAllLines(directory.resolve(probes + ".txt")), runWithGrpcio(probes + ".py"));
     }

@@ -23,6 +23,13 @@ public class Machine {
         System.out.println(new File("given.txt").toURI() + " " + Path.of("..").toRealPath().toUri() + " " + new File(".").getUsableSpace());
         Stream.of("user.dir", "user.home", "user.name", "java.home", "os.version").forEach(key -> System.out.println(System.getProperty(key)));
         Files.writeString(Path.of("../above.txt"), "written\n");
+        for (Class<?> type : List.of(Pair.class, String.class, Thread.class, TreeMap.class, Deprecated.class, Map.class)) {
+            Stream.<Object[]>of(type.getDeclaredMethods(), type.getMethods(), type.getDeclaredConstructors(), type.getConstructors(),
+                            type.getDeclaredFields(), type.getFields(), type.getDeclaredClasses(), type.getNestMembers(), type.getAnnotations(),
+                            type.getRecordComponents(), java.beans.Introspector.getBeanInfo(type).getMethodDescriptors())
+                    .forEach(members -> System.out.println(type + " " + Arrays.toString(members).hashCode()));
+        }
+        System.out.println(Stream.of(Machine.class.getClassLoader().getDefinedPackages()).toList());
         var server = ManagementFactory.getPlatformMBeanServer();
         for (var name : new TreeSet<>(server.queryNames(new javax.management.ObjectName("java.lang:*"), null))) {
             for (var attribute : Stream.of(server.getMBeanInfo(name).getAttributes()).map(each -> each.getName()).sorted().toList()) {
