@@ -1,6 +1,5 @@
 package dsim.node;
 
-import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
 /** The private fields of the JDK that the runtime uses. A JDK that lacks one is refused. */
@@ -14,9 +13,6 @@ public enum PrivateField {
     MODIFIED_NANOS("sun.nio.fs.UnixFileAttributes", "st_mtime_nsec"),
     INODE("sun.nio.fs.UnixFileAttributes", "st_ino"),
     LINKS("sun.nio.fs.UnixFileAttributes", "st_nlink"),
-    O_TRUNC("sun.nio.fs.UnixConstants", "O_TRUNC"),
-    O_SYNC("sun.nio.fs.UnixConstants", "O_SYNC"),
-    O_DSYNC("sun.nio.fs.UnixConstants", "O_DSYNC"),
     LOCK_OWNER("java.util.concurrent.locks.AbstractOwnableSynchronizer", "exclusiveOwnerThread"),
     CONDITION_LOCK("java.util.concurrent.locks.AbstractQueuedSynchronizer$ConditionObject", "this$0"),
     LONG_CONDITION_LOCK("java.util.concurrent.locks.AbstractQueuedLongSynchronizer$ConditionObject", "this$0"),
@@ -62,12 +58,8 @@ public enum PrivateField {
     }
 
     private long offset() {
-        return Unsafe.getUnsafe().objectFieldOffset(ownerClass(), field);
-    }
-
-    private Class<?> ownerClass() {
         try {
-            return Class.forName(owner, false, null);
+            return Unsafe.getUnsafe().objectFieldOffset(Class.forName(owner, false, null), field);
         } catch (ClassNotFoundException e) {
             throw new LinkageError(owner, e);
         }
@@ -83,17 +75,6 @@ public enum PrivateField {
 
     public long getLong(Object object) {
         return Unsafe.getUnsafe().getLong(object, offset());
-    }
-
-    /** Reads a static constant. */
-    public int getConstant() {
-        try {
-            Field constant = ownerClass().getDeclaredField(field);
-            Unsafe unsafe = Unsafe.getUnsafe();
-            return unsafe.getInt(unsafe.staticFieldBase(constant), unsafe.staticFieldOffset(constant));
-        } catch (NoSuchFieldException e) {
-            throw new LinkageError(field, e);
-        }
     }
 
     public void set(Object object, @Nullable Object value) {

@@ -1,6 +1,5 @@
 package dsim.node;
 
-import java.lang.reflect.Field;
 import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +15,6 @@ public abstract class Unsafe {
     public abstract Object allocateInstance(Class<?> type) throws InstantiationException;
 
     public abstract long objectFieldOffset(Class<?> type, String name);
-
-    public abstract Object staticFieldBase(Field field);
-
-    public abstract long staticFieldOffset(Field field);
 
     public abstract Object getReference(Object object, long offset);
 

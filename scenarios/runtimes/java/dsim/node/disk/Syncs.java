@@ -36,6 +36,9 @@ public final class Syncs {
     /** How many of the next changed paths belong to a renaming. */
     private static int movedPaths;
 
+    private static long truncatingFlags;
+    private static long synchronousFlags;
+
     private Syncs() {}
 
     private static boolean isOn() {
@@ -79,12 +82,14 @@ public final class Syncs {
                 - (isOn() && Disk.apply(disk -> disk.hasHiddenLink(inode)) ? 1 : 0);
     }
 
-    /** Takes the flags of the system call {@code open}, whose numbers differ between Linux and macOS. */
+    /** Sets the flags of the system call {@code open}, whose numbers differ between Linux and macOS. */
+    public static void setFlags(long truncating, long synchronous) {
+        truncatingFlags = truncating;
+        synchronousFlags = synchronous;
+    }
+
     static void onOpen(int descriptor, int flags) {
-        if (isOn()) {
-            int synchronous = PrivateField.O_SYNC.getConstant() | PrivateField.O_DSYNC.getConstant();
-            onOpen(descriptor, (flags & PrivateField.O_TRUNC.getConstant()) != 0, (flags & synchronous) != 0);
-        }
+        onOpen(descriptor, (flags & truncatingFlags) != 0, (flags & synchronousFlags) != 0);
     }
 
     private static void onOpen(int descriptor, boolean truncates, boolean writesThrough) {

@@ -18,6 +18,7 @@ import dsim.node.Switches;
 import dsim.node.Terminal;
 import dsim.node.disk.Disk;
 import dsim.node.disk.FileOutput;
+import dsim.node.disk.Syncs;
 import dsim.node.net.Endpoint;
 import dsim.node.net.Names;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ public final class Node {
         Names.start(setup.text("host"), setup.text("ip"));
         Disk.mount(setup.text("disk"), setup.text("cwd"), setup.isTrue("shared"), setup.text("cache"));
         Disk.announcesSyncs = setup.isTrue("syncs");
+        Syncs.setFlags(setup.number("truncating"), setup.number("synchronous"));
         Terminal.start();
         System.setProperty("java.class.path", ".");
         Uncaught.start(setup.list("hidden"));
