@@ -262,11 +262,6 @@ public final class Disk {
         }
     }
 
-    /** Whether dsim keeps a hard link to a file, in order to simulate a power loss. */
-    boolean hasHiddenLink(long inode) {
-        return Files.exists(top.resolve("durable-" + Long.toUnsignedString(inode)));
-    }
-
     /** Whether a real path without links leads to a file or directory of the node. */
     boolean isOwn(Path real) {
         return real.startsWith(top);

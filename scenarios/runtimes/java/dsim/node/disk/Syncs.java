@@ -77,9 +77,9 @@ public final class Syncs {
 
     @Hook(at = BODY, of = "sun/nio/fs/UnixFileAttributes.nlink", withThis = true)
     public static int visibleLinks(Object attributes) {
-        long inode = PrivateField.INODE.getLong(attributes);
+        String inode = Long.toUnsignedString(PrivateField.INODE.getLong(attributes));
         return PrivateField.LINKS.getInt(attributes)
-                - (isOn() && Disk.apply(disk -> disk.hasHiddenLink(inode)) ? 1 : 0);
+                - (isOn() ? Integer.parseInt(Channel.askAhead("hidden-links", inode)) : 0);
     }
 
     /** Sets the flags of the system call {@code open}, whose numbers differ between Linux and macOS. */
