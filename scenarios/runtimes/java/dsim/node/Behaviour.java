@@ -94,7 +94,6 @@ public enum Behaviour {
     FRAME_HEADERS(5),
     /** An HTTP request that carries a document gets its type from its method and the name of the file. */
     TYPES_BY_HTTP_RESOURCE(5),
-
     /** The rules {@code link} and {@code unlink} use every match in a line, and every node in a value. */
     LISTS_OF_LINKS(6),
     /** Rules and checks read lines and messages of up to 2^20 characters, instead of only their beginning. */

@@ -63,9 +63,9 @@ public final class Node {
         Clock.start(setup.number("started"));
         if (Edition.has(Behaviour.PORTABLE_JVM)) {
             Machine.start(setup);
-}
-if (Edition.has(Behaviour.STUCK_THREADS)) {
-StuckThreads.start();
+        }
+        if (Edition.has(Behaviour.STUCK_THREADS)) {
+            StuckThreads.start();
         }
         if (setup.isTrue("asksAtLines")) {
             Lines.afterEach(new HaltIfDue());
