@@ -23,8 +23,8 @@ record Cut(long fromNanos, long toNanos, boolean isPartition, List<List<Address>
                 Fault fault = line.entry().fault();
                 List<List<Address>> parts = new ArrayList<>(line.parts());
                 parts.removeIf(List::isEmpty);
-                if (parts.size() > 1 && (fault.kind() == FaultKind.CUT || fault.kind() == FaultKind.PARTITION)) {
-                    cuts.add(new Cut(from, end(line, from, result), !(fault instanceof Fault.Cut), parts));
+                if (parts.size() > 1 && fault.kind().cuts()) {
+                    cuts.add(new Cut(from, end(line, from, result), fault.kind() == FaultKind.PARTITION, parts));
                 }
             });
         }
@@ -36,7 +36,7 @@ record Cut(long fromNanos, long toNanos, boolean isPartition, List<List<Address>
         long planned =
                 line.entry().lasting().map(lasting -> from + lasting.toNanos()).orElse(result.virtualNanos());
         return result.ledger().lines().stream()
-                .filter(other -> other.entry().fault() instanceof Fault.Heal)
+                .filter(other -> other.entry().fault().kind() == FaultKind.HEAL)
                 .mapToLong(heal -> heal.armedAtNanos().orElse(planned))
                 .filter(nanos -> nanos >= from)
                 .reduce(planned, Math::min);

@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.fault.Fault;
+import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.Target;
 import dsim.random.Seed;
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Shrinks a scenario that fails: removes what the failure does not need. Random numbers are keyed by what they are for, so that a
@@ -54,11 +56,6 @@ public final class Shrinker {
 
     /** Numbers that say how strong a fault is, with their units. */
     private static final Pattern INTENSITY = Pattern.compile("(-?)([0-9]+)(%|ms|)");
-
-    private static final ImmutableSet<String> INTENSITIES = ImmutableSet.of("p", "factor", "step", "by");
-
-    /** Kinds of faults that drop messages. */
-    private static final ImmutableSet<String> DROPPING = ImmutableSet.of("loss", "cut", "partition");
 
     /**
      * A scenario that fails.
@@ -323,7 +320,6 @@ public final class Shrinker {
     /** Replaces roles and random choices by the names of the nodes that a fault has affected. */
     private void nameNodes() {
         for (int i = 0; i < best.draft().list(FAULTS).size(); i++) {
-            Tree fault = best.draft().list(FAULTS).get(i);
             FaultReport.Line effect = best.result().ledger().lines().get(i);
             String path = FAULTS + "[" + i + "].";
             if (!effect.parts().isEmpty() && hasUnnamedBlocks(effect.entry().fault())) {
@@ -332,10 +328,9 @@ public final class Shrinker {
                                 path + "partition",
                                 "{blocks: " + Lists.transform(effect.parts(), Shrinker::names) + "}"));
             }
-            for (String kind : ImmutableList.of("crash", "power-loss", "pause")) {
-                if (has(fault, kind) && !effect.nodes().isEmpty()) {
-                    fails(best.draft().with(path + kind, target(effect.nodes())));
-                }
+            FaultKind kind = effect.entry().fault().kind();
+            if (kind.mayLast() && !effect.nodes().isEmpty()) {
+                fails(best.draft().with(path + kind, target(effect.nodes())));
             }
         }
     }
@@ -391,7 +386,9 @@ public final class Shrinker {
                 String path = FAULTS + "[" + i + "]." + kind;
                 removeNames(path, value);
                 if (value instanceof Tree.Mapping mapping) {
-                    INTENSITIES.forEach(key -> mapping.text(key).ifPresent(text -> weaken(path + "." + key, text)));
+                    kindOf(fault)
+                            .strengthKeys()
+                            .forEach(key -> mapping.text(key).ifPresent(text -> weaken(path + "." + key, text)));
                 }
             }
         }
@@ -453,7 +450,7 @@ public final class Shrinker {
     private void loseSingleMessages() {
         Failing before = best;
         ImmutableList<Tree> others = best.draft().list(FAULTS).stream()
-                .filter(fault -> DROPPING.stream().noneMatch(kind -> has(fault, kind)))
+                .filter(fault -> !kindOf(fault).dropsMessages())
                 .collect(ImmutableList.toImmutableList());
         boolean isLossy = best.draft().get("network", "loss").isPresent();
         int replaced = best.draft().list(FAULTS).size() - others.size() + (isLossy ? 1 : 0);
@@ -493,8 +490,11 @@ public final class Shrinker {
         }
     }
 
-    private static boolean has(Tree fault, String kind) {
-        return ((Tree.Mapping) fault).value(kind).isPresent();
+    private static FaultKind kindOf(Tree fault) {
+        return Stream.of(FaultKind.values())
+                .filter(kind -> ((Tree.Mapping) fault).value(kind.toString()).isPresent())
+                .findFirst()
+                .orElseThrow();
     }
 
     private SentMessages messages() {
