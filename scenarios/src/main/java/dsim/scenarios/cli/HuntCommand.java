@@ -26,7 +26,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.process.SwitchScopes;
-import dsim.scenarios.study.RunExecutor;
+import dsim.scenarios.trial.RunExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

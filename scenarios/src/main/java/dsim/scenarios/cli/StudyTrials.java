@@ -20,7 +20,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.study.WorkerPool;
+import dsim.scenarios.trial.WorkerPool;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -27,14 +27,14 @@ import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.study.Journal;
-import dsim.scenarios.study.RunExecutor;
-import dsim.scenarios.study.SeedList;
 import dsim.scenarios.study.SweepPlan;
 import dsim.scenarios.study.SweepPoint;
 import dsim.scenarios.study.SweepReport;
 import dsim.scenarios.study.SweepResult;
 import dsim.scenarios.study.SweepRun;
+import dsim.scenarios.trial.Journal;
+import dsim.scenarios.trial.RunExecutor;
+import dsim.scenarios.trial.SeedList;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Source;
@@ -279,7 +279,9 @@ final class SweepCommand implements Callable<Integer> {
         SweepResult result;
         try (Interruption interruption = new Interruption(console);
                 Journal journal = place.journal()) {
-            long kept = plan.target().isPresent() ? 0 : journal.count(plan);
+            long kept = plan.target().isPresent()
+                    ? 0
+                    : journal.count(plan.points().stream().map(SweepPoint::key), plan.seeds());
             if (kept > 0) {
                 console.report(
                         kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");

@@ -20,7 +20,7 @@ import dsim.random.Seed;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunReport;
-import dsim.scenarios.study.SeedList;
+import dsim.scenarios.trial.SeedList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

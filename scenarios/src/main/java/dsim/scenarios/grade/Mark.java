@@ -11,7 +11,7 @@ import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.study.Outcomes;
+import dsim.scenarios.trial.Outcomes;
 import dsim.sim.socket.ProgramException;
 import java.util.List;
 import java.util.Optional;

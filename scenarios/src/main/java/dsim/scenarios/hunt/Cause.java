@@ -11,7 +11,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.watch.Prints;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.study.RunExecutor;
+import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceSink;

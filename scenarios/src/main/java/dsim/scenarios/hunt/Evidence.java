@@ -11,7 +11,7 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.study.RunOutcome;
+import dsim.scenarios.trial.RunOutcome;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
 import java.util.HashMap;

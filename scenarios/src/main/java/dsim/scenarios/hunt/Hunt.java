@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dsim.check.ClientRequest;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.study.Outcomes;
+import dsim.scenarios.trial.Outcomes;
 import java.util.Optional;
 
 /**

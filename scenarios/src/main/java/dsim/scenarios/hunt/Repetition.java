@@ -7,7 +7,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.study.RunExecutor;
+import dsim.scenarios.trial.RunExecutor;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;

@@ -19,7 +19,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.study.RunExecutor;
+import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;

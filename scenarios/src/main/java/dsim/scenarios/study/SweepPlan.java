@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.reports.stats.StopRule;
+import dsim.scenarios.trial.RunSummary;
+import dsim.scenarios.trial.SeedList;
 import java.util.Optional;
 import java.util.stream.IntStream;
 

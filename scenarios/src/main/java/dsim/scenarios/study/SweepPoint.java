@@ -6,6 +6,7 @@ import dsim.fault.Fault;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.trial.Journal;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 
@@ -62,5 +63,10 @@ public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario,
         return values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The key under which a journal keeps the runs of this point. */
+    public String key() {
+        return Journal.keyOf(scenario, definition);
     }
 }

@@ -28,6 +28,8 @@ import dsim.reports.stats.Summary;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.trial.Outcomes;
+import dsim.scenarios.trial.RunSummary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

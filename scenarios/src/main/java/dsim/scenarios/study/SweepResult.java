@@ -2,6 +2,8 @@ package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.Status;
+import dsim.scenarios.trial.Outcomes;
+import dsim.scenarios.trial.RunSummary;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;

@@ -2,7 +2,7 @@
  * Sweeps and other studies: many runs of a scenario with statistics over them.
  *
  * <p>{@code SweepRun} runs a plan, and keeps a {@code RunSummary} of each run in a {@code Journal}. The result does not depend on
- * the number of threads. {@code Outcomes} combines many runs into one verdict, for all commands.
+ * the number of threads.
  *
  * <p>Internal: may change in any release.
  */

@@ -16,7 +16,7 @@ import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.stored.Build;
-import dsim.scenarios.study.Journal;
+import dsim.scenarios.trial.Journal;
 import dsim.trace.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Path;

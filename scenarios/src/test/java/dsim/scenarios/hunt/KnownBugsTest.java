@@ -14,7 +14,7 @@ import dsim.scenarios.hunt.Shrinker.Failing;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.study.LocalExecutor;
+import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.yaml.Tree;
 import java.util.ArrayList;
 import java.util.List;

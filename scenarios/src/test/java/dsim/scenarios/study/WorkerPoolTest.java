@@ -3,6 +3,7 @@ package dsim.scenarios.study;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.scenarios.trial.WorkerPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.stored.Build;
-import dsim.scenarios.study.Journal;
+import dsim.scenarios.trial.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.stored.StoredJournal;
-import dsim.scenarios.study.RunSummary;
+import dsim.scenarios.trial.RunSummary;
 import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dsim.scenarios.study;
+package dsim.scenarios.trial;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -85,7 +85,7 @@ public record RunSummary(
     }
 
     /** Why the first vacuous check has no verdict, if there is one. */
-    Optional<String> untested() {
+    public Optional<String> untested() {
         return vacuous.stream().findFirst().map(each -> "'" + each.check() + "' was not tested: " + each.says());
     }
 
@@ -100,7 +100,7 @@ public record RunSummary(
     }
 
     /** The value of a metric, if it is finite. A type of message or a reason that did not occur counts 0. */
-    OptionalDouble value(String metric) {
+    public OptionalDouble value(String metric) {
         Double value = metrics.get(metric);
         if (value == null && (metric.startsWith("messages.by-type") || metric.startsWith("dropped.by-reason"))) {
             return OptionalDouble.of(0);

@@ -1,4 +1,4 @@
-package dsim.scenarios.study;
+package dsim.scenarios.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dsim.scenarios.study;
+package dsim.scenarios.trial;
 
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;

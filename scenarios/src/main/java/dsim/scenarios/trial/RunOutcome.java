@@ -1,4 +1,4 @@
-package dsim.scenarios.study;
+package dsim.scenarios.trial;
 
 import dsim.document.Status;
 import dsim.scenarios.run.RunResult;

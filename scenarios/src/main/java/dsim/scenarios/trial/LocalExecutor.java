@@ -1,4 +1,4 @@
-package dsim.scenarios.study;
+package dsim.scenarios.trial;
 
 import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;

@@ -1,4 +1,4 @@
-package dsim.scenarios.study;
+package dsim.scenarios.trial;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * An append-only file of the finished runs of a sweep. A sweep that was interrupted resumes from it. Each line holds a checksum
@@ -167,15 +168,12 @@ public final class Journal implements Closeable {
         }
     }
 
-    /** The number of runs of a plan that the journal holds. */
-    public long count(SweepPlan plan) {
+    /** The number of runs with these seeds that the journal holds for the {@linkplain #keyOf keys} of some points. */
+    public long count(Stream<String> points, SeedList seeds) {
         return kept.isEmpty()
                 ? 0
-                : plan.points().stream()
-                        .map(Journal::keyOf)
-                        .mapToLong(point -> LongStream.range(0, plan.seeds().size())
-                                .filter(index ->
-                                        find(point, plan.seeds().get(index)).isPresent())
+                : points.mapToLong(point -> LongStream.range(0, seeds.size())
+                                .filter(index -> find(point, seeds.get(index)).isPresent())
                                 .count())
                         .sum();
     }
@@ -223,12 +221,7 @@ public final class Journal implements Closeable {
         return seed + " " + point;
     }
 
-    /** The key of a point: a hash of everything that determines the results of its runs, except the seed. */
-    static String keyOf(SweepPoint point) {
-        return keyOf(point.scenario(), point.definition());
-    }
-
-    /** The key of the runs of a scenario with this text. */
+    /** The key of a scenario with this text: a hash of everything that determines the results of its runs, except the seed. */
     public static String keyOf(Scenario scenario, String definition) {
         String programs = ProgramVersion.of(scenario)
                 .map(version -> JsonPrinter.line(version.json()))

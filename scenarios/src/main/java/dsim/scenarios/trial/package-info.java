@@ -1,0 +1,12 @@
+/**
+ * The parts that sweeps, hunts and marks share to run many seeds.
+ *
+ * <p>A {@code WorkerPool} hands batches of seeds to a {@code RunExecutor}, and a {@code Journal} keeps a {@code RunSummary} of each
+ * run. {@code Outcomes} combines many runs into one verdict.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.scenarios.trial;
+
+import org.jspecify.annotations.NullMarked;
