@@ -44,6 +44,12 @@ public class DeliveryTimes {
         leavesAt = nanos;
     }
 
+    /** Delays the first and the second copy. */
+    void delay(long firstNanos, long secondNanos) {
+        first += firstNanos;
+        second += secondNanos;
+    }
+
     void clear() {
         copies = 0;
     }

@@ -45,9 +45,7 @@ public sealed interface LinkFault {
             if (!(factor >= 1 && factor < Double.POSITIVE_INFINITY)) {
                 throw new IllegalArgumentException("a slowdown factor must be finite and at least 1, not " + factor);
             }
-            if (added.isNegative() || added.compareTo(Duration.ofNanos(Latency.MAX_NANOS)) > 0) {
-                throw new IllegalArgumentException("an added latency must be 0s to 1h, not " + added);
-            }
+            checkDelay(added);
         }
     }
 
@@ -61,6 +59,27 @@ public sealed interface LinkFault {
         /** Checks the range. */
         public Duplicate {
             Probability.check("a duplication", probability);
+        }
+    }
+
+    /**
+     * Holds datagrams back for a uniformly distributed time. Later messages do not wait for them, even on a link with fifo order.
+     *
+     * @param probability 0 to 1, drawn for each datagram
+     * @param longest not negative, at most an hour
+     */
+    record Reorder(LinkSelector links, double probability, Duration longest) implements LinkFault {
+
+        /** Checks the ranges. */
+        public Reorder {
+            Probability.check("a reordering", probability);
+            checkDelay(longest);
+        }
+    }
+
+    private static void checkDelay(Duration added) {
+        if (added.isNegative() || added.compareTo(Duration.ofNanos(Latency.MAX_NANOS)) > 0) {
+            throw new IllegalArgumentException("an added latency must be 0s to 1h, not " + added);
         }
     }
 }

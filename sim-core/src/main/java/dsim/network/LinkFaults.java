@@ -3,6 +3,7 @@ package dsim.network;
 import dsim.network.LinkFault.Cut;
 import dsim.network.LinkFault.Duplicate;
 import dsim.network.LinkFault.Lose;
+import dsim.network.LinkFault.Reorder;
 import dsim.network.LinkFault.Slow;
 import dsim.random.Distributions;
 import dsim.random.StreamKey;
@@ -43,6 +44,11 @@ final class LinkFaults {
             this.key = key;
         }
 
+        void count(long nowNanos) {
+            firstEffectAt = affected == 0 ? nowNanos : firstEffectAt;
+            affected++;
+        }
+
         boolean isDrawn(long message) {
             return Distributions.unit(key.answer(message)) < fault.probability();
         }
@@ -61,7 +67,8 @@ final class LinkFaults {
      */
     private StreamKey keyOf(LinkFault fault) {
         String kind = fault instanceof Lose ? "losing" : fault instanceof Duplicate ? "doubling" : "certain";
-        StreamKey base = key.with(kind).with(fault.links().toString());
+        StreamKey base = key.with(fault instanceof Reorder ? "holding" : kind)
+                .with(fault.links().toString());
         int ordinal = 0;
         while (isTaken(base.with(ordinal))) {
             ordinal++;
@@ -123,8 +130,7 @@ final class LinkFaults {
             Begun begun = inForce.get(i);
             if (begun.fault.getClass() == kind && begun.fault.links().contains(from, to) && begun.isDrawn(message)) {
                 isAffected = true;
-                begun.firstEffectAt = begun.affected == 0 ? nowNanos : begun.firstEffectAt;
-                begun.affected++;
+                begun.count(nowNanos);
                 if (begun.fault instanceof Slow slow) {
                     factor *= slow.factor();
                     addedNanos += slow.added().toNanos();
@@ -132,6 +138,19 @@ final class LinkFaults {
             }
         }
         return isAffected;
+    }
+
+    /** Returns the time for which the faults in force hold back one copy of a datagram, and counts the copy as affected. */
+    long holdBack(int from, int to, long nowNanos, long copy) {
+        long nanos = 0;
+        for (Begun begun : inForce) {
+            if (begun.fault instanceof Reorder reorder && reorder.links().contains(from, to) && begun.isDrawn(copy)) {
+                begun.count(nowNanos);
+                nanos += (long) (Distributions.unit(begun.key.with("time").answer(copy))
+                        * reorder.longest().toNanos());
+            }
+        }
+        return nanos;
     }
 
     /** Applies only the cuts, to a message that the other faults have passed. */

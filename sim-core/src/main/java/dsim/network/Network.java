@@ -107,10 +107,20 @@ public final class Network implements DeprecatedNetworkMethods {
      */
     public void route(int from, int to, long nowNanos, long message, int bytes, DeliveryTimes answer) {
         route(from, to, nowNanos, message, bytes, /* isBulk= */ false, answer);
+        if (hasFaults && answer.copies() > 0) {
+            holdBack(from, to, nowNanos, message, answer);
+        }
+    }
+
+    /** Delays the copies of a datagram after the fifo order was established, so that later messages can overtake them. */
+    private void holdBack(int from, int to, long nowNanos, long message, DeliveryTimes answer) {
+        answer.delay(
+                faults.holdBack(from, to, nowNanos, message),
+                answer.copies() > 1 ? faults.holdBack(from, to, nowNanos, ~message) : 0);
     }
 
     /**
-     * Routes a segment of TCP like a message. Internal: may change in any release.
+     * Routes a segment of TCP like a message, except that no fault reorders it. Internal: may change in any release.
      *
      * @param isBulk whether it is part of a larger transfer, and so does not pass others on a line with fair queueing
      */

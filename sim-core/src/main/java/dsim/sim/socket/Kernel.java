@@ -38,6 +38,9 @@ public interface Kernel {
     /** Asks the network when the copies of a packet arrive. The result is valid until the next call. */
     DeliveryTimes route(Address from, Address to, long id, int bytes);
 
+    /** Routes a packet of UDP, which faults may also reorder. */
+    DeliveryTimes routeDatagram(Address from, Address to, long id, int bytes);
+
     /** Traces the sending of a message, and transmits it while the faults of this single message are in force. */
     void send(Packet packet, Runnable transmission);
 

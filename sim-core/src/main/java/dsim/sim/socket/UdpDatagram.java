@@ -54,7 +54,7 @@ record UdpDatagram(Binding sender, Address to, Object message, ByteString bytes)
     private void send(Host receiver, Supplier<Optional<Binding>> socket) {
         Packet packet = packet(receiver.node);
         kernel().send(packet, () -> {
-            DeliveryTimes times = kernel().route(packet.from(), packet.to(), packet.id(), bytes.size());
+            DeliveryTimes times = kernel().routeDatagram(packet.from(), packet.to(), packet.id(), bytes.size());
             if (times.copies() == 0) {
                 kernel().drop(packet, times.reason());
                 return;
