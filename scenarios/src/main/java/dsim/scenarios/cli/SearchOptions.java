@@ -20,6 +20,9 @@ final class SearchOptions {
                     "Random faults: 'all', kinds such as crash,loss, or a value for 'chaos:' (default: the file's).")
     private Optional<String> faults = Optional.empty();
 
+    @Option(names = "--storm", description = "Repeats a few random faults through each run, which finds more bugs.")
+    private boolean storm;
+
     @Option(
             names = "--no-variations",
             description = "Does not vary the thread switches, TCP writes and hash() of programs,"
@@ -29,7 +32,9 @@ final class SearchOptions {
     /** The overrides of the scenario, with the arguments of {@code --set}. */
     Overrides overrides(Console console, List<String> set) {
         Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.of("1"), console.environment());
-        return faults.map(spec -> overrides.withSet("chaos=" + chaos(spec))).orElse(overrides);
+        Overrides withFaults =
+                faults.map(spec -> overrides.withSet("chaos=" + chaos(spec))).orElse(overrides);
+        return storm ? withFaults.withSet("chaos.storm=true") : withFaults;
     }
 
     /** The value of {@code chaos:} for an argument of {@code --faults}. */

@@ -208,6 +208,16 @@ final class NetworkFormat {
         }
     }
 
+    /** Whether a network or one of its rules says {@code order: fifo} itself, instead of getting that order from a preset. */
+    static boolean asksForFifo(Tree network) {
+        return network instanceof Tree.Mapping mapping
+                && (mapping.text(ORDER.name())
+                                .filter(ValueTypes.word(Order.FIFO)::equalsIgnoreCase)
+                                .isPresent()
+                        || mapping.value(LINKS.name()).orElse(null) instanceof Tree.Listing rules
+                                && rules.items().stream().anyMatch(NetworkFormat::asksForFifo));
+    }
+
     private static Parameter<String> dist(String word) {
         return Parameter.of("dist", ValueTypes.oneOf(ImmutableMap.of(word, word)), "the distribution");
     }

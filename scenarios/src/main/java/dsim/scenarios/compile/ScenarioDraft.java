@@ -86,7 +86,7 @@ public final class ScenarioDraft {
                                         list("faults").stream(),
                                         scenario.withDrawnFaults().faults().entries().stream()
                                                 .skip(list("faults").size())
-                                                .map(fault -> entry(fault, false)))
+                                                .map(fault -> entry(fault, scenario.hasStorm())))
                                 .toList())
                 .withDeadlinesFromCalm();
     }

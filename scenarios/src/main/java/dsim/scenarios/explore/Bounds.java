@@ -76,7 +76,7 @@ public record Bounds(
                 case PAUSE -> kinds.add(Kind.PAUSE);
                 case SLOW -> kinds.add(Kind.SLOW);
                 case CUT, PARTITION, LOSS -> kinds.add(Kind.LOSS);
-                case DUPLICATE, CLOCK, POWER_LOSS -> {}
+                case DUPLICATE, CLOCK, POWER_LOSS, REORDER -> {}
             }
         }
         return kinds;

@@ -95,6 +95,11 @@ public record Scenario(
         return groups.stream().anyMatch(Group::runsPrograms);
     }
 
+    /** Whether the random faults are a storm. */
+    public boolean hasStorm() {
+        return chaos.filter(Chaos::isStorm).isPresent();
+    }
+
     /** The groups whose nodes run an algorithm, in the order of the file. */
     public ImmutableList<Group> groupsThatRun(Algorithm<?, ?, ?> algorithm) {
         return groups.stream()
@@ -173,7 +178,7 @@ public record Scenario(
         return chaos.map(random -> with(
                         seed,
                         stop,
-                        faults.and(random.draw(seed)),
+                        faults.and(random.isStorm() ? Storm.sparing(faults, random.draw(seed)) : random.draw(seed)),
                         Optional.empty(),
                         workload,
                         claims.stream().map(Scenario::whenCalm).collect(ImmutableList.toImmutableList())))

@@ -1,0 +1,95 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithm.Range;
+import dsim.algorithm.RoleDefinition;
+import dsim.fault.FaultKind;
+import dsim.scenarios.model.Chaos;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The defaults of a storm, which depend on the rest of its scenario.
+ *
+ * @param asksForFifo whether the scenario itself says {@code order: fifo}, for the network or for some links
+ */
+record StormDefaults(ImmutableList<Group> groups, ImmutableList<ExpectationSpec> claims, boolean asksForFifo) {
+
+    /** The defaults for describing the format, when there is no scenario. */
+    static final StormDefaults NONE = new StormDefaults(ImmutableList.of(), ImmutableList.of(), false);
+
+    /** The length of a storm in a run that stops when it is quiescent. */
+    private static final Duration WITHOUT_STOP = Duration.ofSeconds(10);
+
+    private static final Duration SHORTEST = Duration.ofMillis(1);
+
+    /** Few programs promise to survive a power loss or repeated jumps of their clocks, so a user has to ask for these kinds. */
+    ImmutableSet<Chaos.Kind> kinds(int nodes) {
+        return Stream.concat(
+                        Chaos.DEFAULT_KINDS.stream(),
+                        Stream.of(Chaos.Kind.REORDER).filter(any -> !asksForFifo))
+                .filter(kind -> kind != Chaos.Kind.CLOCK && (nodes > 1 || actsOnNodes(kind)))
+                .collect(ImmutableSet.toImmutableSet());
+    }
+
+    static boolean actsOnNodes(Chaos.Kind kind) {
+        return FaultKind.valueOf(kind.name()).scope() == FaultKind.Scope.NODES;
+    }
+
+    static Range<Duration> lasting(Duration window) {
+        return new Range<>(SHORTEST, Comparators.max(SHORTEST, window.dividedBy(4)));
+    }
+
+    /** The end of the storm. It leaves as much calm as the checks need, but between a fifth and nine tenths of the time. */
+    Duration end(Duration from, Optional<Duration> stop) {
+        if (stop.isEmpty()) {
+            return from.plus(WITHOUT_STOP);
+        }
+        Duration available = stop.get().minus(from);
+        Duration calm = claims.stream()
+                .map(claim -> calmFor(claim, available))
+                .reduce(available.dividedBy(5), Comparators::max);
+        return Comparators.max(stop.get().minus(calm), from.plus(available.dividedBy(10)));
+    }
+
+    /** A deadline has to pass before the run ends, or it could not be missed. A check of the final state gets half of the time. */
+    private static Duration calmFor(ExpectationSpec claim, Duration available) {
+        if (claim instanceof ExpectationSpec.Eventually eventually
+                && eventually.within().isPresent()) {
+            return eventually.within().get().plus(SHORTEST);
+        }
+        boolean isSafety = claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History;
+        return isSafety ? Duration.ZERO : available.dividedBy(2);
+    }
+
+    /** The roles that some of these nodes can hold, and no other node. */
+    ImmutableSet<String> roles(ImmutableList<Address> nodes) {
+        Set<Address> allowed = ImmutableSet.copyOf(nodes);
+        Set<String> roles = new LinkedHashSet<>();
+        groups.stream().flatMap(StormDefaults::rolesOf).forEach(roles::add);
+        groups.stream()
+                .filter(group -> !allowed.containsAll(group.addresses()))
+                .flatMap(StormDefaults::rolesOf)
+                .forEach(roles::remove);
+        return ImmutableSet.copyOf(roles);
+    }
+
+    /** A program holds a role only if a rule of {@code watch} reports it. */
+    private static Stream<String> rolesOf(Group group) {
+        boolean isUnreported = group.program().config() instanceof ProgramSettings settings
+                && settings.watch().stream().noneMatch(rule -> rule.values().containsKey(WatchRule.Key.LEADER));
+        return isUnreported
+                ? Stream.empty()
+                : group.algorithm().roles().stream().map(RoleDefinition::name);
+    }
+}
