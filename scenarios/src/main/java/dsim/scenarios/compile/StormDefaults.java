@@ -47,7 +47,7 @@ record StormDefaults(ImmutableList<Group> groups, ImmutableList<ExpectationSpec>
     }
 
     static Range<Duration> lasting(Duration window) {
-        return new Range<>(SHORTEST, Comparators.max(SHORTEST, window.dividedBy(4)));
+        return new Range<>(SHORTEST, Comparators.max(SHORTEST, window));
     }
 
     /** The end of the storm. It leaves as much calm as the checks need, but between a fifth and nine tenths of the time. */

@@ -36,6 +36,11 @@ final class Storm {
     /** A node that is down only this long has lost its memory, but the other nodes have not noticed anything. */
     private static final double BRIEF_NANOS = 2e6;
 
+    /** How much later than the usual datagrams the very late datagrams may arrive. */
+    private static final int LATE_FACTOR = 15;
+
+    private static final int SPELLS_MAX = 8;
+
     private final Chaos chaos;
     private final RandomFaults faults;
     private final double windowNanos;
@@ -67,7 +72,8 @@ final class Storm {
         double shortest = nanos(chaos.lasting().low());
         double longest = nanos(chaos.lasting().high());
         double fastest = Math.max(windowNanos / REPETITIONS_MAX, 2 * shortest);
-        double pace = logUniform(rng, fastest, Math.max(fastest, Math.max(windowNanos / REPETITIONS_MIN, longest)));
+        double slowest = Math.max(windowNanos / REPETITIONS_MIN, longest < windowNanos ? longest : 0);
+        double pace = logUniform(rng, fastest, Math.max(fastest, slowest));
         boolean isBrief = (kind == Kind.CRASH || kind == Kind.POWER_LOSS) && rng.chance(0.5);
         double typical = isBrief ? BRIEF_NANOS : pace * logUniform(rng, 0.2, 0.8);
         double lastStart = windowNanos - shortest;
@@ -117,22 +123,33 @@ final class Storm {
                 : faults.of(kind, at, lasting, target, rng);
     }
 
-    /** Some datagrams are lost or duplicated, all are a little late, and a few are very late. All arrive within the window. */
+    /** One long spell of an unreliable network, or several spells if a fault must not last that long. */
     private ImmutableList<Entry> unreliableNetwork(Rng rng) {
-        double jitter = windowNanos * logUniform(rng, 1 / 800.0, 1 / 130.0);
-        double late = 15 * jitter;
-        Duration lasting = millis(windowNanos - jitter - late);
+        Duration jitter = millis(windowNanos * logUniform(rng, 1 / 800.0, 1 / 130.0));
+        int lossPercent = RandomFaults.percent(rng, 15);
+        Duration end =
+                chaos.to().minus(jitter.multipliedBy(1 + LATE_FACTOR)); // the last datagram arrives in the window
+        Duration pace = Comparators.max(chaos.lasting().high().multipliedBy(2), millis(windowNanos / SPELLS_MAX));
+        ImmutableList.Builder<Entry> entries = ImmutableList.builder();
+        for (Duration at = chaos.from(); at.plus(chaos.lasting().low()).compareTo(end) <= 0; at = at.plus(pace)) {
+            entries.addAll(spell(at, Comparators.min(chaos.lasting().high(), end.minus(at)), jitter, lossPercent));
+        }
+        return entries.build();
+    }
+
+    /** All datagrams are a little late, and a few are very late, duplicated or lost. */
+    private ImmutableList<Entry> spell(Duration at, Duration lasting, Duration jitter, int lossPercent) {
         Named nodes = faults.everyNode();
         ImmutableList.Builder<Entry> entries = ImmutableList.builder();
         if (chaos.kinds().contains(Kind.REORDER)) {
-            entries.add(faults.reorder(chaos.from(), lasting, nodes, 100, millis(jitter)));
-            entries.add(faults.reorder(chaos.from(), lasting, nodes, 20, millis(late)));
+            entries.add(faults.reorder(at, lasting, nodes, 100, jitter));
+            entries.add(faults.reorder(at, lasting, nodes, 20, jitter.multipliedBy(LATE_FACTOR)));
         }
         if (chaos.kinds().contains(Kind.DUPLICATE)) {
-            entries.add(faults.duplicate(chaos.from(), lasting, nodes, 5));
+            entries.add(faults.duplicate(at, lasting, nodes, 5));
         }
         if (chaos.kinds().contains(Kind.LOSS)) {
-            entries.add(faults.loss(chaos.from(), lasting, nodes, RandomFaults.percent(rng, 15)));
+            entries.add(faults.loss(at, lasting, nodes, lossPercent));
         }
         return entries.build();
     }
