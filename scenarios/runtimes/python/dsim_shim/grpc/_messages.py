@@ -7,6 +7,7 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, Optional
 
+from dsim_shim import edition
 from dsim_shim.reports import TEXT_MAX
 
 Serializer = Optional[Callable[..., bytes]]
@@ -35,6 +36,11 @@ def deserialize(body: bytes, deserializer: Deserializer) -> Any:
     return deserializer(body) if deserializer else body
 
 
+def _items_max() -> int:
+    """So many items make the text too long, which tells dsim that it is cut."""
+    return TEXT_MAX // 2 if edition.has("WHOLE_LINES") else _ITEMS_MAX
+
+
 def _escaped(data: bytes) -> str:
     return data[:TEXT_MAX].decode("latin-1").encode("unicode_escape").decode()
 
@@ -57,7 +63,7 @@ def _value(field: Any, value: Any) -> str:
         return "{" + _fields(value) + "}"
     if isinstance(value, Mapping):
         inner = field.message_type.fields_by_name["value"]
-        entries = (f"{_value(field, key)}: {_value(inner, value[key])}" for key in sorted(value)[:_ITEMS_MAX])
+        entries = (f"{_value(field, key)}: {_value(inner, value[key])}" for key in sorted(value)[: _items_max()])
         return "{" + ", ".join(entries) + "}"
     if isinstance(value, bytes):
         return f'"{_escaped(value)}"'

@@ -32,9 +32,11 @@ record RandomHistory(int clients, int values, double timeouts, boolean hasCas) {
                 Operation request = request(id++, stored, random);
                 history.add(request);
                 inFlight.put(client, request);
-            } else if (message == null || random.nextDouble() < timeouts / 2) {
+            }
+            if (message == null || random.nextDouble() < timeouts / 2) {
                 continue;
-            } else if (message instanceof Operation.Done) {
+            }
+            if (message instanceof Operation.Done) {
                 history.add(message);
             } else if (message instanceof Operation.CompareAndSet cas) {
                 boolean swaps = cas.expected().equals(stored);

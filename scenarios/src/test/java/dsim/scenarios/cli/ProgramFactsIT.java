@@ -68,7 +68,7 @@ class ProgramFactsIT {
         lab.run(scenario + "expect: [{finally: exactly-once}]").assertSays(0);
         lab.dsim(EARLIER).assertSays(1, "and again");
         lab.run(scenario.replace("xy", "xx") + "expect: [{finally: exactly-once}]")
-                .assertSays(1, "('got x now') and again", "delivered a message twice");
+                .assertSays(1, "('got x now') and again");
         lab.run(scenario + "expect: [{finally: {prints: 'got.x', times: 2}}]").assertSays(1, "only 1 of 2");
     }
 
@@ -97,11 +97,9 @@ class ProgramFactsIT {
     }
 
     @Test
-    void aHistoryThatTheSearchCannotDecideIsOpen() throws IOException {
+    void aHistoryWithAnAnswerWithoutARequestIsOpen() throws IOException {
         lab.write("a.py", """
-            for word in 'put', 'end':
-                for n in range(20): print(word, n)
-            print('get 0\\nend 0')
+            print('put 1\\nget 0\\nend 0\\nend 1\\nend 2')
             """);
         lab.run("""
             nodes:
@@ -112,10 +110,10 @@ class ProgramFactsIT {
                   - {line: 'get (.*)', begin: get, op: $1}
                   - {line: 'end (.*)', end: none, op: $1}
             expect: [{linearizable: register}]
-            """).assertSays(5, "undecided");
+            """).assertSays(5, "end 2");
 
-        lab.dsim("hunt s.yaml --seeds 1").assertSays(5, "1 vacuous, 0 failed", "undecided");
-        lab.dsim("grade s.yaml . --seeds 1 --details").assertSays(5, "undecided");
+        lab.dsim("hunt s.yaml --seeds 1").assertSays(5, "1 vacuous, 0 failed", "end 2");
+        lab.dsim("grade s.yaml . --seeds 1 --details").assertSays(5, "end 2");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dsim.actor.Observation;
 import dsim.check.Operation;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.WatchRule;
-import dsim.scenarios.program.WatchRule.Key;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,16 +30,16 @@ final class Operations {
 
     /** An operation, with the values of the rule that began it. */
     private static final class Request {
-        final Map<Key, String> values;
+        final Map<WatchRule.Key, String> values;
         long id;
         boolean hasFailed;
         Optional<String> answer = Optional.empty();
 
-        Request(Map<Key, String> values) {
+        Request(Map<WatchRule.Key, String> values) {
             this.values = values;
         }
 
-        String get(Key key) {
+        String get(WatchRule.Key key) {
             return values.getOrDefault(key, "");
         }
 
@@ -68,14 +67,14 @@ final class Operations {
         this.gaps = gaps;
     }
 
-    void begin(String op, Map<Key, String> values) {
+    void begin(String op, Map<WatchRule.Key, String> values) {
         Request request = new Request(values);
         Request earlier = latestByOp.put(op, request);
         if (earlier != null && earlier.isOpen() && !earlier.values.equals(values)) {
             overlapping.add(op);
         }
         rejectedWrites.removeIf(
-                each -> each.equals(earlier) || each.get(Key.VALUE).equals(request.get(Key.VALUE)));
+                each -> each.equals(earlier) || each.get(WatchRule.Key.VALUE).equals(request.get(WatchRule.Key.VALUE)));
         start(request);
     }
 
@@ -94,7 +93,7 @@ final class Operations {
         Request request = latestByOp.get(op);
         if (request != null && request.isOpen()) {
             request.hasFailed = true;
-            if (followsRetries && !request.get(Key.VALUE).isEmpty()) {
+            if (followsRetries && !request.get(WatchRule.Key.VALUE).isEmpty()) {
                 rejectedWrites.add(request);
             }
             facts.accept(new Operation.Failed(request.id));
@@ -106,7 +105,7 @@ final class Operations {
     /** If the client sends the value of a rejected write again, that write may take effect even if no answer follows. */
     void onSent(String content) {
         for (Request request : List.copyOf(rejectedWrites)) {
-            if (hasWord(content, request.get(Key.VALUE))) {
+            if (hasWord(content, request.get(WatchRule.Key.VALUE))) {
                 rejectedWrites.remove(request);
                 start(request);
             }
@@ -126,7 +125,7 @@ final class Operations {
                 new Gap(
                         node,
                         isAmbiguous ? Gap.Kind.MISLEADING : Gap.Kind.MISSING,
-                        ImmutableSet.of(Key.END),
+                        ImmutableSet.of(WatchRule.Key.END),
                         "reported the answer '" + line + "', "
                                 + (isAmbiguous
                                         ? "which may belong to several operations"
@@ -139,13 +138,13 @@ final class Operations {
     private void start(Request request) {
         request.id = ++count;
         request.hasFailed = false;
-        String key = request.get(Key.KEY);
-        Optional<String> value = stored(request.get(Key.VALUE));
+        String key = request.get(WatchRule.Key.KEY);
+        Optional<String> value = stored(request.get(WatchRule.Key.VALUE));
         facts.accept(
-                switch (request.get(Key.BEGIN)) {
+                switch (request.get(WatchRule.Key.BEGIN)) {
                     case WatchRule.GET -> new Operation.Read(count, key);
                     case WatchRule.CAS ->
-                        new Operation.CompareAndSet(count, key, stored(request.get(Key.EXPECTED)), value);
+                        new Operation.CompareAndSet(count, key, stored(request.get(WatchRule.Key.EXPECTED)), value);
                     default ->
                         value.isPresent()
                                 ? new Operation.Write(count, key, value.get())
