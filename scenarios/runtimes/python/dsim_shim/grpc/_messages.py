@@ -68,7 +68,7 @@ def _value(field: Any, value: Any) -> str:
     if isinstance(value, bytes):
         return f'"{_escaped(value)}"'
     if not isinstance(value, (str, int, float)):
-        return "[" + ", ".join(_value(field, item) for item in itertools.islice(value, _ITEMS_MAX)) + "]"
+        return "[" + ", ".join(_value(field, item) for item in itertools.islice(value, _items_max())) + "]"
     if field.enum_type and value in field.enum_type.values_by_number:
         return str(field.enum_type.values_by_number[value].name)
     return json.dumps(value, ensure_ascii=False)

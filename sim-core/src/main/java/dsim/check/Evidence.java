@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /** An event of a {@link Property} with its process and time. */
 record Evidence(Party process, long atNanos, Property.Event event) {
@@ -47,7 +48,7 @@ record Evidence(Party process, long atNanos, Property.Event event) {
     static String shortened(String text) {
         return text.length() <= QUOTED_MAX
                 ? text
-                : text.substring(0, QUOTED_MAX / 4) + " ... " + text.substring(text.length() - QUOTED_MAX / 4);
+                : part(text, 0, QUOTED_MAX / 4) + " ... " + part(text, text.length() - QUOTED_MAX / 4, text.length());
     }
 
     /** Shows where two values differ, as a further clause, if they are too long to be quoted in full. */
@@ -60,8 +61,14 @@ record Evidence(Party process, long atNanos, Property.Event event) {
                 + around(other, at);
     }
 
+    /** A substring that does not split a character of two chars. */
+    private static String part(String text, int from, int to) {
+        IntUnaryOperator boundary = at -> at > 0 && Character.isHighSurrogate(text.charAt(at - 1)) ? at - 1 : at;
+        return text.substring(boundary.applyAsInt(from), boundary.applyAsInt(to));
+    }
+
     private static String around(String text, int at) {
-        return "'" + text.substring(Math.max(0, at - CONTEXT), Math.min(text.length(), at + CONTEXT)) + "'";
+        return "'" + part(text, Math.max(0, at - CONTEXT), Math.min(text.length(), at + CONTEXT)) + "'";
     }
 
     /** Describes what the node did, such as {@code decided x at 1.000 s ('the value is x')}. */

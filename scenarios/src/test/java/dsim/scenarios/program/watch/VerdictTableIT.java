@@ -91,6 +91,7 @@ class VerdictTableIT {
     private enum Column {
         ALONE(""),
         CHAOS("chaos: {kinds: [crash, pause], faults: 3, for: 1s..2s, from: 2s, to: 15s}, "),
+        STORM("chaos: {storm: true, from: 2s, to: 15s}, "),
         WHEN("faults: [{when: {prints: round 2, node: p2}, for: 1s, crash: p2}], "),
         RESTART("faults: [{at: 5s, for: 3s, crash: p}], "),
         RETRY(""),
