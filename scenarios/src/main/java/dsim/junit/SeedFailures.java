@@ -15,6 +15,7 @@ import dsim.scenarios.program.HostClassPath;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunOutcome;
+import dsim.scenarios.trial.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class SeedFailures {
     private final ExtensionContext context;
     private final int seeds;
     private final Optional<TestScenario> scenario;
-    private final List<RunOutcome> withoutFailure = new ArrayList<>();
+    private final List<RunSummary> withoutFailure = new ArrayList<>();
     private int failed;
     private int skipped;
     private @Nullable First first;
@@ -58,9 +59,9 @@ final class SeedFailures {
     }
 
     void passed(RunResult result) {
-        RunOutcome outcome = RunOutcome.of(result, scenario.orElseThrow().plannedFaults());
-        withoutFailure.add(outcome);
-        if (outcome == RunOutcome.VACUOUS && firstVacuous.isEmpty()) {
+        RunSummary run = RunSummary.of(result, scenario.orElseThrow().scenario());
+        withoutFailure.add(run);
+        if ((run.countsAs() == RunOutcome.VACUOUS || run.faults().isStalled()) && firstVacuous.isEmpty()) {
             firstVacuous = "\nseed " + result.scenario().seed() + ": " + TestScenario.lack(result);
         }
     }
@@ -88,13 +89,14 @@ final class SeedFailures {
     }
 
     private void requireEvidence(Scenario tested) {
-        Outcomes outcomes = Outcomes.of(withoutFailure.stream());
+        Outcomes outcomes = Outcomes.of(withoutFailure);
         String count = (outcomes.passed() + " of " + Numbers.counted(outcomes.counted(), "run")
                         + " tested every check; at least half must. " + outcomes.leftOutSentence())
                 .strip();
         if (outcomes.verdict(Outcomes.Demand.ofSample(tested)) == Status.VACUOUS) {
             throw new AssertionError(
-                    "vacuous: " + (outcomes.counted() == 0 ? outcomes.leftOutSentence() : count + firstVacuous));
+                    "vacuous: " + outcomes.lack().orElse(outcomes.counted() == 0 ? outcomes.leftOutSentence() : count)
+                            + firstVacuous);
         } else if (outcomes.passed() < withoutFailure.size()) {
             context.publishReportEntry("evidence", count);
             System.out.println(name("#") + ": " + count); // Maven does not show report entries

@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
+import dsim.document.Status;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -26,16 +27,23 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.process.SwitchScopes;
+import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** {@code hunt}: searches for a seed with which a scenario fails, and shrinks the scenario. */
 @Command(
@@ -49,6 +57,9 @@ final class HuntCommand implements Callable<Integer> {
     private static final String ALL_SEEDS = "1.." + ManyRunsOptions.RUNS_MAX;
 
     private final Console console;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Mixin
     private SharedOption seeds = SharedOption.seeds(
@@ -145,6 +156,7 @@ final class HuntCommand implements Callable<Integer> {
                         .filter(seed -> isClean)
                         .map(seed -> writeOpen(draft, seedSearch.scenarioOf(seed))))
                 .orElse(new FailureFiles.Written(ImmutableList.of(), ImmutableList.of()));
+        boolean hasPassed = isClean && result.outcomes().verdict(Outcomes.Demand.EVERY_RUN) == Status.PASS;
         return new HuntReport(
                         result,
                         Stream.of(difference, miss, shortLatency(draft, result))
@@ -153,13 +165,22 @@ final class HuntCommand implements Callable<Integer> {
                         result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of(),
                         threads.isConcurrent())
                 .document(written.sections(), interruption.isWanted())
-                .withNext(written.next());
+                .withNext(hasPassed && !scenario.hasStorm() ? ImmutableList.of(withStorm()) : written.next());
+    }
+
+    /** This command again, with a storm. */
+    private dsim.document.Command withStorm() {
+        List<String> words = new ArrayList<>(
+                Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs());
+        words.add(words.contains("--") ? words.indexOf("--") : words.size(), "--storm");
+        return console.call().with(ImmutableList.copyOf(words));
     }
 
     /** A warning if a hunt among programs has found nothing on the default network. */
     private static Optional<String> shortLatency(ScenarioDraft draft, Hunt.Result result) {
         Scenario scenario = result.hunt().scenario();
         return result.failures().isEmpty()
+                        && !scenario.hasStorm()
                         && scenario.hasPrograms()
                         && draft.get("network").isEmpty()
                         && scenario.groups().stream().mapToInt(Group::size).sum() > 1

@@ -251,8 +251,8 @@ public final class Grading {
         RunResult result = ScenarioRun.evaluate(aimed, planned, events, incidents, endings, duties, limit);
         limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         GradedRun run = new GradedRun(
-                RunSummary.of(result, planned),
-                Evidence.of(result, planned, endings),
+                RunSummary.of(result, scenario),
+                Evidence.of(result, scenario, endings),
                 incidents.first(),
                 CheckResult.in(result),
                 duties.of(result, submission.checksWithPoints(), planned),

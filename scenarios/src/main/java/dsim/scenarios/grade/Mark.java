@@ -147,7 +147,9 @@ public record Mark(
     private Outcomes outcomes() {
         ImmutableSetMultimap<String, Evidence.Ending> ending = ending();
         return Outcomes.of(
-                runs.stream().map(run -> run.evidence().unlessHung(run.summary().countsAs(), ending)));
+                runs,
+                run -> run.evidence().unlessHung(run.summary().countsAs(), ending),
+                run -> run.summary().faults());
     }
 
     /** The reason why the runs do not pass, although the student's program has failed no check. */
@@ -164,7 +166,7 @@ public record Mark(
                                 ? Optional.of(String.join("; ", run.summary().warnings()))
                                 : Optional.empty()))
                 .or(() -> first(Kind.UNTESTED, run -> run.evidence().doubt(ending)))
-                .orElse(new Finding(Kind.UNTESTED, 0, NO_FAULT_HIT));
+                .orElse(new Finding(Kind.UNTESTED, 0, outcomes().lack().orElse(NO_FAULT_HIT)));
     }
 
     private Kind kindOf(ProgramException cause) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,22 +68,27 @@ record Score(ImmutableList<Duty> duties) {
     }
 
     private static Duty inAllRuns(Duty duty, Mark mark) {
+        Function<GradedRun, RunOutcome> outcome = run -> RunOutcome.of(
+                inRun(duty, run, mark).status(), run.summary().faults().isBadLuck());
         ListMultimap<RunOutcome, Duty> results = LinkedListMultimap.create();
         for (GradedRun run : mark.runs()) {
-            Duty result = inRun(duty, run, mark);
-            results.put(RunOutcome.of(result.status(), run.summary().haveRandomFaultsMissed()), result);
+            results.put(outcome.apply(run), inRun(duty, run, mark));
         }
         Duty own = results.values().stream().findFirst().orElse(duty);
         mark.obstacle()
                 .ifPresent(cause -> results.put(
                         RunOutcome.VACUOUS, own.judged(Status.VACUOUS, String.valueOf(cause.getMessage()))));
-        return switch (Outcomes.of(results.keys().stream()).verdict(Outcomes.Demand.EVERY_RUN)) {
-            case PASS -> results.get(RunOutcome.PASS).get(0);
+        Outcomes outcomes =
+                Outcomes.of(mark.runs(), outcome, run -> run.summary().faults());
+        return switch (outcomes.verdict(Outcomes.Demand.EVERY_RUN)) {
+            case PASS ->
+                results.get(mark.obstacle().isPresent() ? RunOutcome.VACUOUS : RunOutcome.PASS)
+                        .get(0);
             case FAIL -> results.get(RunOutcome.FAIL).get(0);
             default ->
                 results.get(RunOutcome.VACUOUS).stream()
                         .findFirst()
-                        .orElse(own.judged(Status.VACUOUS, Mark.NO_FAULT_HIT));
+                        .orElse(own.judged(Status.VACUOUS, outcomes.lack().orElse(Mark.NO_FAULT_HIT)));
         };
     }
 

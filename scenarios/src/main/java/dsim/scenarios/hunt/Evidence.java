@@ -7,10 +7,13 @@ import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.fault.FaultReport;
+import dsim.scenarios.model.Chaos;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trial.FaultEffects;
 import dsim.scenarios.trial.RunOutcome;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * The reason why a run is vacuous, and how its programs ended. A comparison of the endings of many runs finds programs that hang.
  *
- * @param lack why the run is {@linkplain RunOutcome#VACUOUS vacuous}; empty if it has another outcome
+ * @param lack why the run is {@linkplain RunOutcome#VACUOUS vacuous}, or stalled by a storm; otherwise empty
  * @param isCalm whether the run is {@linkplain RunOutcome#LEFT_OUT left out}
  * @param endings how each node's program has ended, except after an error, a crash or a pause
  */
@@ -78,11 +81,12 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
             }
         }
 
-        private ImmutableMap<String, Ending> at(long endNanos) {
+        /** The endings, if a program can count on this much undisturbed time with every seed. */
+        private ImmutableMap<String, Ending> given(long calmNanos) {
             return ImmutableMap.copyOf(Maps.transformEntries(
                     byNode,
                     (node, ending) ->
-                            ending == Ending.EXITED && finishedAtNanos.getOrDefault(node, endNanos) <= endNanos / 2
+                            ending == Ending.EXITED && finishedAtNanos.getOrDefault(node, Long.MAX_VALUE) <= calmNanos
                                     ? Ending.FINISHED
                                     : ending));
         }
@@ -96,14 +100,19 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
     /**
      * The evidence of a run.
      *
-     * @param planned how many of its faults were not drawn
+     * @param written its scenario before the random faults were drawn
      */
-    public static Evidence of(RunResult result, int planned, Endings endings) {
-        RunOutcome outcome = RunOutcome.of(result, planned);
+    public static Evidence of(RunResult result, Scenario written, Endings endings) {
+        FaultEffects faults = FaultEffects.of(result, written);
+        RunOutcome outcome = RunOutcome.of(result.outcome(), faults.isBadLuck());
+        long stormEnd = written.chaos()
+                .filter(Chaos::isStorm)
+                .map(storm -> storm.to().toNanos())
+                .orElse(0L);
         return new Evidence(
-                outcome == RunOutcome.VACUOUS ? lack(result) : "",
+                outcome == RunOutcome.VACUOUS || faults.isStalled() ? lack(result) : "",
                 outcome == RunOutcome.LEFT_OUT,
-                endings.at(result.virtualNanos()));
+                endings.given(Math.min(result.virtualNanos() / 2, result.virtualNanos() - stormEnd)));
     }
 
     private static String lack(RunResult vacuous) {
@@ -146,6 +155,6 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
                         node + " may hang: it still runs at the end, and exits in half the time with other seeds");
             }
         }
-        return Optional.of(lack).filter(text -> !text.isEmpty());
+        return Optional.of(lack).filter(text -> !text.isEmpty() && !isCalm);
     }
 }

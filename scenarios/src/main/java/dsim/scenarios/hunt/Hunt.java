@@ -35,6 +35,7 @@ public record Hunt(
             Hunt hunt,
             long runs,
             Outcomes outcomes,
+            Activity.Typical typical,
             ImmutableSortedMap<Long, Failure> failures,
             ImmutableMap<ClientRequest.Outcome, Long> requests,
             ImmutableSortedMap<Long, String> open,

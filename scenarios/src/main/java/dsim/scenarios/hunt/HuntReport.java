@@ -77,6 +77,9 @@ public final class HuntReport {
         if (!result.failures().isEmpty()) {
             all.add(failures());
         }
+        if (result.failures().isEmpty() && result.runs() > 0) {
+            all.add(typicalRun());
+        }
         if (!switches.isEmpty()) {
             all.add(new Paragraphs("switches", "Thread switches", switches));
         }
@@ -95,6 +98,7 @@ public final class HuntReport {
                         result.runs() == 1 && !isInterrupted
                                 ? SeedList.range(result.hunt().firstSeed(), 1).hint()
                                 : "",
+                        outcomes.lack().orElse(""),
                         firstOpen())
                 .showing(Iterables.toArray(Iterables.filter(all.build(), this::isEvidence), Section.class)));
         return Document.of(
@@ -123,7 +127,11 @@ public final class HuntReport {
         }
         String seeds = Numbers.counted(result.runs(), "seed")
                 + (isInterrupted ? ": " : " (" + SeedList.range(result.hunt().firstSeed(), result.runs()) + "): ");
-        if (outcomes.counted() == 0) {
+        if (failed == 0 && !outcomes.idleFaults().isEmpty()) {
+            return seeds + "a planned fault had no effect";
+        } else if (failed == 0 && outcomes.isMostlyStalled()) {
+            return seeds + Numbers.grouped(outcomes.stalled()) + " without progress";
+        } else if (outcomes.counted() == 0) {
             return seeds + "no random fault had an effect";
         }
         seeds += outcomes.leftOut() == 0 ? "" : Numbers.grouped(outcomes.leftOut()) + " left out, ";
@@ -143,6 +151,19 @@ public final class HuntReport {
                 : " (" + percent(rate.share()) + " %, 95 % CI " + percent(rate.low()) + " to " + percent(rate.high())
                         + " %)";
         return passed + interval + ", first: seed " + result.firstFailing().orElseThrow();
+    }
+
+    private Facts typicalRun() {
+        ImmutableList.Builder<Facts.Fact> facts = ImmutableList.builder();
+        facts.add(new Facts.Fact(
+                "faults", "faults with an effect", result.typical().faults()));
+        result.typical()
+                .leaderChanges()
+                .ifPresent(count -> facts.add(new Facts.Fact("leaderChanges", "changes of leader", count)));
+        result.typical()
+                .answered()
+                .ifPresent(count -> facts.add(new Facts.Fact("answered", "answered operations", count)));
+        return new Facts("typicalRun", "A typical run (medians)", facts.build());
     }
 
     /** Why the first vacuous seed is vacuous, as a sentence; empty if there is none. */

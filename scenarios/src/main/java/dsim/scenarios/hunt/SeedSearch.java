@@ -7,10 +7,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.check.ClientRequest;
+import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trial.FaultEffects;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.trial.RunOutcome;
@@ -39,14 +41,22 @@ public final class SeedSearch {
      * @param aim the {@linkplain Aim#times times} of its random faults
      */
     private record Run(
-            RunOutcome countsAs,
+            Status verdict,
+            FaultEffects faults,
+            Activity activity,
             ImmutableList<Failure> failed,
             ImmutableLongArray requests,
             Evidence evidence,
             ImmutableList<String> warnings,
             String digest,
             ImmutableLongArray aim)
-            implements RunExecutor.JudgedRun {}
+            implements RunExecutor.JudgedRun {
+
+        @Override
+        public RunOutcome countsAs() {
+            return RunOutcome.of(verdict, faults.isBadLuck());
+        }
+    }
 
     /** The work for one seed, which may be done on another machine. */
     private record SeedTrial(boolean isAimed) implements RunExecutor.Trial<Run> {
@@ -55,17 +65,20 @@ public final class SeedSearch {
         public Optional<Run> run(Scenario scenario, TraceSink events) {
             ImmutableLongArray aim = isAimed ? Aim.times(scenario, events) : ImmutableLongArray.of();
             Evidence.Endings endings = new Evidence.Endings();
+            Activity.Counter activity = new Activity.Counter();
             int planned = scenario.faults().entries().size();
             RunResult ended = scenario.hasPrograms()
-                    ? ScenarioRun.evaluate(Aim.at(scenario, aim), planned, events, endings)
-                    : ScenarioRun.evaluate(scenario, events);
+                    ? ScenarioRun.evaluate(Aim.at(scenario, aim), planned, events, endings, activity)
+                    : ScenarioRun.evaluate(scenario, events, activity);
             return RunExecutor.complete(ended)
                     .map(result -> new Run(
-                            RunOutcome.of(result, planned),
+                            result.outcome(),
+                            FaultEffects.of(result, scenario),
+                            activity.of(result),
                             Failure.of(result).stream().collect(ImmutableList.toImmutableList()),
                             ImmutableLongArray.copyOf(
                                     Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
-                            Evidence.of(result, planned, endings),
+                            Evidence.of(result, scenario, endings),
                             result.warnings(),
                             result.digest(),
                             aim));
@@ -144,26 +157,33 @@ public final class SeedSearch {
         SortedMap<Long, Run> counted = runs.headMap(end);
         ImmutableSetMultimap<String, Evidence.Ending> ending =
                 Evidence.ending(counted.values().stream().map(Run::evidence));
+        Outcomes outcomes =
+                Outcomes.of(counted.values(), run -> run.evidence().unlessHung(run.countsAs(), ending), Run::faults);
         return new Hunt.Result(
                 hunt,
                 counted.size(),
-                Outcomes.of(counted.values().stream().map(run -> run.evidence().unlessHung(run.countsAs(), ending))),
+                outcomes,
+                Activity.Typical.of(counted.values().stream().map(Run::activity).toList()),
                 ImmutableSortedMap.copyOf(failures.headMap(end)),
                 Maps.toMap(
                         List.of(ClientRequest.Outcome.values()),
                         outcome -> counted.values().stream()
                                 .mapToLong(run -> run.requests().get(outcome.ordinal()))
                                 .sum()),
-                open(counted, ending),
+                open(counted, ending, outcomes.isMostlyStalled()),
                 RunWarnings.of(counted.values().stream().map(Run::warnings)),
                 samples(counted));
     }
 
     private static ImmutableSortedMap<Long, String> open(
-            SortedMap<Long, Run> counted, ImmutableSetMultimap<String, Evidence.Ending> ending) {
+            SortedMap<Long, Run> counted,
+            ImmutableSetMultimap<String, Evidence.Ending> ending,
+            boolean includesStalled) {
         ImmutableSortedMap.Builder<Long, String> open = ImmutableSortedMap.naturalOrder();
         counted.forEach((index, run) -> run.evidence()
                 .doubt(ending)
+                .or(() -> Optional.of(run.evidence().lack())
+                        .filter(any -> includesStalled && run.faults().isStalled()))
                 .filter(any -> run.failed().isEmpty())
                 .ifPresent(doubt -> open.put(index, doubt)));
         return open.buildOrThrow();

@@ -64,8 +64,14 @@ public final class Shrinker {
      * @param result of its run
      * @param failure that it was shrunk for
      * @param plannedFaults how many faults, at the start of the list, the original had without the faults that its seed drew
+     * @param habits the faults that a storm drew, in one set for each habit, as they are written in the draft
      */
-    public record Failing(ScenarioDraft draft, RunResult result, Failure failure, int plannedFaults) {
+    public record Failing(
+            ScenarioDraft draft,
+            RunResult result,
+            Failure failure,
+            int plannedFaults,
+            ImmutableList<ImmutableSet<String>> habits) {
 
         /** The names of its nodes. */
         ImmutableList<String> nodes() {
@@ -147,7 +153,16 @@ public final class Shrinker {
         RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
         return Failure.of(result)
                 .map(failure -> new Failing(
-                        explicit, result, failure, draft.list(FAULTS).size()));
+                        explicit, result, failure, draft.list(FAULTS).size(), habits(scenario)));
+    }
+
+    private static ImmutableList<ImmutableSet<String>> habits(Scenario scenario) {
+        return scenario.chaos().stream()
+                .flatMap(chaos -> chaos.habits(scenario.seed()).stream())
+                .map(habit -> habit.stream()
+                        .map(fault -> FlowText.of(ScenarioDraft.entry(fault, true)))
+                        .collect(ImmutableSet.toImmutableSet()))
+                .collect(ImmutableList.toImmutableList());
     }
 
     /** The draft of {@link #explicit}, which needs no run. */
@@ -183,6 +198,7 @@ public final class Shrinker {
 
     private void shrink() {
         keepFailedCheck();
+        best.habits().forEach(this::removeHabit);
         String before = "";
         for (int round = 0; round < ROUNDS_MAX && !best.draft().text().equals(before); round++) {
             before = best.draft().text();
@@ -201,6 +217,23 @@ public final class Shrinker {
             delaySingleMessages();
         }
         stopAfter(best.failure().atNanos());
+        if (!best.habits().isEmpty()) {
+            demandEffects();
+        }
+    }
+
+    private void removeHabit(ImmutableSet<String> habit) {
+        List<Tree> faults = new ArrayList<>(best.draft().list(FAULTS));
+        if (faults.removeIf(fault -> habit.contains(FlowText.of(fault)))) {
+            fails(best.draft().withList(FAULTS, faults));
+        }
+    }
+
+    /** Many faults of a whole storm are idle, but the failure needs each fault that remains. */
+    private void demandEffects() {
+        ImmutableList<Tree> faults = best.draft().list(FAULTS);
+        faults.forEach(fault -> ((Tree.Mapping) fault).remove("may-be-idle"));
+        fails(best.draft().withList(FAULTS, faults));
     }
 
     /** Runs a candidate, and keeps it if it fails alike. */
@@ -211,8 +244,8 @@ public final class Shrinker {
         runs++;
         Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events))
                 .flatMap(RunExecutor::complete)
-                .flatMap(result ->
-                        wanted.in(result).map(failure -> new Failing(candidate, result, failure, best.plannedFaults())))
+                .flatMap(result -> wanted.in(result)
+                        .map(failure -> new Failing(candidate, result, failure, best.plannedFaults(), best.habits())))
                 .filter(failing -> cause.isKeptBy(candidate));
         same.ifPresentOrElse(this::keep, () -> rejected.add(candidate.text()));
         listener.onProgress(Numbers.counted(best.nodes().size(), "node") + ", "

@@ -131,7 +131,7 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
     }
 
     private String reason(RunSummary run) {
-        if (run.countsAs() == RunOutcome.LEFT_OUT) {
+        if (run.countsAs() == RunOutcome.LEFT_OUT && !run.faults().isStalled()) {
             return "no random fault had an effect";
         }
         return run.outcome() == Status.VACUOUS

@@ -94,7 +94,7 @@ public final class SweepReport {
         }
 
         Outcomes outcomes() {
-            return Outcomes.of(runs.stream().map(RunSummary::countsAs));
+            return Outcomes.of(runs);
         }
 
         long count(Status outcome) {
@@ -243,18 +243,25 @@ public final class SweepReport {
     private String untestedPoint() {
         return result.firstPointWith(Status.VACUOUS).stream()
                 .filter(index -> result.demandAt(index) == Outcomes.Demand.HALF_OF_THE_RUNS)
-                .filter(index -> result.outcomes().counted() > 0)
+                .filter(index -> result.outcomes().counted() > 0
+                        || result.outcomesAt(index).lack().isPresent())
                 .mapToObj(points::get)
                 .map(at -> (points.size() == 1
                                 ? "The sweep"
-                                : "The point " + at.point().label()) + " is vacuous: "
-                        + (at.outcomes().counted() == 0
-                                ? "no random fault had an effect there."
-                                : Numbers.grouped(at.outcomes().passed()) + " of "
-                                        + Numbers.counted(at.outcomes().counted(), "run")
-                                        + " tested every check, but at least half must."))
+                                : "The point " + at.point().label()) + " is vacuous"
+                        + at.outcomes()
+                                .lack()
+                                .map(lack -> ". " + lack)
+                                .orElseGet(() -> ": " + fewPasses(at.outcomes())))
                 .findFirst()
                 .orElse("");
+    }
+
+    private static String fewPasses(Outcomes outcomes) {
+        return outcomes.counted() == 0
+                ? "no random fault had an effect there."
+                : Numbers.grouped(outcomes.passed()) + " of " + Numbers.counted(outcomes.counted(), "run")
+                        + " tested every check, but at least half must.";
     }
 
     private String trend(String metric) {

@@ -51,10 +51,10 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
     }
 
     Outcomes outcomesAt(int point) {
-        return Outcomes.of(runs.get(point).stream().map(RunSummary::countsAs));
+        return Outcomes.of(runs.get(point));
     }
 
     Outcomes outcomes() {
-        return Outcomes.of(runs.stream().flatMap(List::stream).map(RunSummary::countsAs));
+        return Outcomes.of(runs.stream().flatMap(List::stream).toList());
     }
 }

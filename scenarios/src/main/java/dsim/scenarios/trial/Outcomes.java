@@ -1,13 +1,23 @@
 package dsim.scenarios.trial;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import dsim.document.Numbers;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
-import java.util.stream.Stream;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** The outcomes of many runs, counted. {@code sweep}, {@code hunt}, {@code grade} and {@code @SimTest} get their verdict here. */
-public record Outcomes(long passed, long failed, long vacuous, long leftOut) {
+/**
+ * The outcomes of many runs, counted. {@code sweep}, {@code hunt}, {@code grade} and {@code @SimTest} get their verdict here.
+ *
+ * @param stalled how many of the runs are left out because a storm allowed no progress
+ * @param idleFaults the names of the planned faults that had no effect in any run
+ */
+public record Outcomes(
+        long passed, long failed, long vacuous, long leftOut, long stalled, ImmutableList<String> idleFaults) {
 
     /** How many of the counted runs must have evidence. */
     public enum Demand {
@@ -20,13 +30,27 @@ public record Outcomes(long passed, long failed, long vacuous, long leftOut) {
         }
     }
 
-    public static Outcomes of(Stream<RunOutcome> runs) {
-        ImmutableMultiset<RunOutcome> all = runs.collect(ImmutableMultiset.toImmutableMultiset());
+    public static Outcomes of(List<RunSummary> runs) {
+        return of(runs, RunSummary::countsAs, RunSummary::faults);
+    }
+
+    public static <R> Outcomes of(
+            Collection<R> runs, Function<R, RunOutcome> outcome, Function<R, FaultEffects> faults) {
+        ImmutableMultiset<RunOutcome> all = runs.stream().map(outcome).collect(ImmutableMultiset.toImmutableMultiset());
         return new Outcomes(
                 all.count(RunOutcome.PASS),
                 all.count(RunOutcome.FAIL),
                 all.count(RunOutcome.VACUOUS),
-                all.count(RunOutcome.LEFT_OUT));
+                all.count(RunOutcome.LEFT_OUT),
+                runs.stream()
+                        .filter(run -> faults.apply(run).isStalled() && outcome.apply(run) == RunOutcome.LEFT_OUT)
+                        .count(),
+                runs.stream()
+                        .limit(1)
+                        .flatMap(first -> faults.apply(first).idlePlanned().stream())
+                        .filter(name -> runs.stream()
+                                .allMatch(run -> faults.apply(run).idlePlanned().contains(name)))
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     /** The number of runs that were not left out. Rates refer to this number. */
@@ -34,25 +58,50 @@ public record Outcomes(long passed, long failed, long vacuous, long leftOut) {
         return passed + failed + vacuous;
     }
 
-    /** Fail if any run has failed. Otherwise pass if enough runs have passed, and at least one. Otherwise vacuous. */
+    /** Fail if any run has failed. Otherwise pass if enough runs have passed, and at least one, and nothing is {@linkplain #lack lacking}. */
     public Status verdict(Demand demand) {
         if (failed > 0) {
             return Status.FAIL;
         }
         long vacuousMax = demand == Demand.EVERY_RUN ? 0 : passed;
-        return passed > 0 && vacuous <= vacuousMax ? Status.PASS : Status.VACUOUS;
+        return passed > 0 && vacuous <= vacuousMax && lack().isEmpty() ? Status.PASS : Status.VACUOUS;
+    }
+
+    /** Whether a storm allowed no progress in more than half of the runs. */
+    public boolean isMostlyStalled() {
+        return 2 * stalled > counted() + leftOut;
+    }
+
+    /** Says why the runs together are vacuous, even if some of them have passed, and what to do. */
+    public Optional<String> lack() {
+        if (failed > 0) {
+            return Optional.empty();
+        } else if (!idleFaults.isEmpty()) {
+            return Optional.of("The planned fault '" + idleFaults.get(0)
+                    + "' had no effect in any run. Correct the fault, or mark it with 'may-be-idle: true'.");
+        } else if (isMostlyStalled()) {
+            return Optional.of(
+                    "A check had nothing to judge in more than half of the runs. If it works without a storm,"
+                            + " give the nodes more time: raise 'stop.at', and set an early 'chaos.to'.");
+        }
+        return Optional.empty();
     }
 
     /** Says how many runs were left out, and what to do if none remains. Empty if all runs count. */
     public String leftOutSentence() {
-        if (leftOut == 0) {
-            return "";
-        } else if (counted() == 0) {
+        if (leftOut > 0 && counted() + stalled == 0) {
             return "No random fault had an effect in any run. Set 'from' and 'to' of 'chaos' to a time in which the nodes"
                     + " are active, or run more seeds.";
         }
-        return Numbers.counted(leftOut, "run")
-                + (leftOut == 1 ? " is left out, because none of its" : " are left out, because none of their")
-                + " random faults had an effect.";
+        long missed = leftOut - stalled;
+        return (leftOut(missed, "none of " + (missed == 1 ? "its" : "their") + " random faults had an effect")
+                        + leftOut(stalled, "the storm allowed no progress"))
+                .strip();
+    }
+
+    private static String leftOut(long runs, String reason) {
+        return runs == 0
+                ? ""
+                : Numbers.counted(runs, "run") + (runs == 1 ? " is" : " are") + " left out, because " + reason + ". ";
     }
 }

@@ -1,7 +1,6 @@
 package dsim.scenarios.trial;
 
 import dsim.document.Status;
-import dsim.scenarios.run.RunResult;
 
 /** How a run counts among many. This is the verdict of the run, except that it tells two kinds of vacuous runs apart. */
 public enum RunOutcome {
@@ -9,24 +8,15 @@ public enum RunOutcome {
     FAIL,
     /** A check or a planned fault was not tested. */
     VACUOUS,
-    /** The run is vacuous because all its random faults missed. That is a matter of luck, so counts and rates leave it out. */
+    /** The run is vacuous by bad luck: all its random faults missed, or a storm allowed no progress. Rates leave it out. */
     LEFT_OUT;
 
-    /**
-     * The outcome of a run.
-     *
-     * @param plannedFaults the number of faults that the scenario lists; the later faults of the run are random
-     */
-    public static RunOutcome of(RunResult result, int plannedFaults) {
-        return of(result.outcome(), result.ledger().isIdleFrom(plannedFaults));
-    }
-
     /** The outcome of a run, or of one of its duties, with this verdict. */
-    public static RunOutcome of(Status verdict, boolean haveRandomFaultsMissed) {
+    public static RunOutcome of(Status verdict, boolean isBadLuck) {
         return switch (verdict) {
             case PASS -> PASS;
             case FAIL -> FAIL;
-            default -> haveRandomFaultsMissed ? LEFT_OUT : VACUOUS;
+            default -> isBadLuck ? LEFT_OUT : VACUOUS;
         };
     }
 }

@@ -7,6 +7,7 @@ import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunReport;
@@ -32,7 +33,7 @@ import java.util.function.Predicate;
  * @param vacuous the expectations that had too little to judge
  * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
  * @param warnings the warnings about programs and about checks that saw no fact
- * @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
+ * @param faults the effects of the faults
  */
 public record RunSummary(
         Seed seed,
@@ -44,7 +45,7 @@ public record RunSummary(
         ImmutableList<Failure> vacuous,
         ImmutableSortedMap<String, Double> metrics,
         ImmutableList<String> warnings,
-        boolean haveRandomFaultsMissed)
+        FaultEffects faults)
         implements RunExecutor.JudgedRun {
 
     /**
@@ -55,8 +56,8 @@ public record RunSummary(
      */
     public record Failure(String check, String says) implements Serializable {}
 
-    /** Summarizes a run; see {@link RunOutcome#of(RunResult, int)} for {@code plannedFaults}. */
-    public static RunSummary of(RunResult result, int plannedFaults) {
+    /** Summarizes a run, given its scenario before the random faults were drawn. */
+    public static RunSummary of(RunResult result, Scenario written) {
         ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
         result.metrics().forEach((name, measured) -> put(metrics, name, measured));
         return new RunSummary(
@@ -69,12 +70,12 @@ public record RunSummary(
                 select(result, Verdict::isVacuous),
                 metrics.buildOrThrow(),
                 result.warnings(),
-                result.ledger().isIdleFrom(plannedFaults));
+                FaultEffects.of(result, written));
     }
 
     @Override
     public RunOutcome countsAs() {
-        return RunOutcome.of(outcome, haveRandomFaultsMissed);
+        return RunOutcome.of(outcome, faults.isBadLuck());
     }
 
     private static ImmutableList<Failure> select(RunResult result, Predicate<Verdict> which) {
@@ -120,7 +121,15 @@ public record RunSummary(
                 .putAll(vacuous.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("vacuous", json(vacuous)))
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
-                .putAll(haveRandomFaultsMissed ? ImmutableMap.of("randomFaultsMissed", true) : ImmutableMap.of())
+                .putAll(faults.isStalled() ? ImmutableMap.of("stalled", true) : ImmutableMap.of())
+                .putAll(
+                        faults.idlePlanned().isEmpty()
+                                ? ImmutableMap.of()
+                                : ImmutableMap.of("idleFaults", faults.idlePlanned()))
+                .putAll(
+                        faults.haveRandomFaultsMissed()
+                                ? ImmutableMap.of("randomFaultsMissed", true)
+                                : ImmutableMap.of())
                 .buildOrThrow();
     }
 
@@ -151,10 +160,11 @@ public record RunSummary(
                     checks((List<?>) field(json, "failed")),
                     checks(json.get("vacuous") instanceof List<?> vacuous ? vacuous : List.of()),
                     metrics.buildOrThrow(),
-                    json.get("warnings") instanceof List<?> warnings
-                            ? warnings.stream().map(String.class::cast).collect(ImmutableList.toImmutableList())
-                            : ImmutableList.of(),
-                    json.get("randomFaultsMissed") instanceof Boolean missed && missed);
+                    strings(json, "warnings"),
+                    new FaultEffects(
+                            json.get("randomFaultsMissed") instanceof Boolean missed && missed,
+                            json.get("stalled") instanceof Boolean stalled && stalled,
+                            strings(json, "idleFaults")));
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());
         }
@@ -167,6 +177,12 @@ public record RunSummary(
             checks.add(new Failure((String) field(check, "check"), (String) field(check, "says")));
         }
         return checks.build();
+    }
+
+    private static ImmutableList<String> strings(Map<?, ?> json, String name) {
+        return json.get(name) instanceof List<?> list
+                ? list.stream().map(String.class::cast).collect(ImmutableList.toImmutableList())
+                : ImmutableList.of();
     }
 
     private static Object field(Map<?, ?> json, String name) throws BrokenRecordException {

@@ -69,7 +69,7 @@ class ConfirmationTest {
         Files.writeString(directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {a: {python: a.py}}}");
         ParseResult reading = new ScenarioReader(AlgorithmRegistry.ofClassPath())
                 .read("s.yaml", ResourceLoader.folder(directory), Overrides.none());
-        RunExecutor.Extract<RunSummary> summary = result -> RunSummary.of(result, 0);
+        RunExecutor.Extract<RunSummary> summary = result -> RunSummary.of(result, result.scenario());
         try (ClusterExecutor executor = new ClusterExecutor(new OneWorker(), directory, () -> false)) {
             return executor.run(
                             reading.orThrow(),

@@ -2,6 +2,7 @@ package dsim.scenarios.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableList;
 import dsim.document.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,10 +20,19 @@ class OutcomesTest {
         0, 1, 5, 9, FAIL,    FAIL
         """)
     void combinesRuns(long passed, long failed, long vacuous, long leftOut, Status ofEvery, Status ofHalf) {
-        Outcomes outcomes = new Outcomes(passed, failed, vacuous, leftOut);
+        Outcomes outcomes = new Outcomes(passed, failed, vacuous, leftOut, 0, ImmutableList.of());
 
         assertEquals(ofEvery, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
         assertEquals(ofHalf, outcomes.verdict(Outcomes.Demand.HALF_OF_THE_RUNS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 5, PASS", "4, 6, VACUOUS", "0, 1, VACUOUS"})
+    void leavesOutAtMostHalfOfTheRunsForLackOfProgress(long passed, long stalled, Status expected) {
+        Outcomes outcomes = new Outcomes(passed, 0, 0, stalled, stalled, ImmutableList.of());
+
+        assertEquals(expected, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
+        assertEquals(expected, outcomes.verdict(Outcomes.Demand.HALF_OF_THE_RUNS));
     }
 
     @Test

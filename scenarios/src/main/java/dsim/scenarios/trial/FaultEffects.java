@@ -1,0 +1,62 @@
+package dsim.scenarios.trial;
+
+import com.google.common.collect.ImmutableList;
+import dsim.check.Judged;
+import dsim.check.Verdict;
+import dsim.document.Status;
+import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import java.io.Serializable;
+
+/**
+ * The effects of the faults of one run, as far as the verdict of many runs depends on them.
+ *
+ * @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
+ * @param isStalled whether a storm allowed so little progress that a check had nothing to judge
+ * @param idlePlanned the names of the planned faults that had no effect beside random faults, although they should have one
+ */
+public record FaultEffects(boolean haveRandomFaultsMissed, boolean isStalled, ImmutableList<String> idlePlanned)
+        implements Serializable {
+
+    /**
+     * The effects in a run.
+     *
+     * @param written the scenario before its random faults were drawn
+     */
+    public static FaultEffects of(RunResult result, Scenario written) {
+        boolean haveMissed =
+                result.ledger().isIdleFrom(written.faults().entries().size());
+        return new FaultEffects(
+                haveMissed,
+                written.hasStorm() && !haveMissed && lacksOnlyProgress(result),
+                result.ledger().lines().stream()
+                        .filter(line -> written.chaos().isPresent() && line.isIdle())
+                        .map(FaultReport.Line::entry)
+                        .map(FaultEffects::name)
+                        .collect(ImmutableList.toImmutableList()));
+    }
+
+    /** A check can also be vacuous because dsim could not read its evidence. A storm is no excuse for that. */
+    private static boolean lacksOnlyProgress(RunResult result) {
+        return result.outcome() == Status.VACUOUS
+                && result.verdicts().stream()
+                        .filter(Verdict::isVacuous)
+                        .allMatch(verdict ->
+                                verdict.judged().filter(Judged::isVacuous).isPresent());
+    }
+
+    private static String name(FaultSchedule.Entry fault) {
+        String time = fault.fault().singleMessage().isPresent()
+                ? ""
+                : " at " + RunReport.time(fault.at().toNanos());
+        return fault.text() + fault.when().map(when -> " when " + when.name()).orElse(time);
+    }
+
+    /** Whether it was bad luck if the run is vacuous. */
+    public boolean isBadLuck() {
+        return haveRandomFaultsMissed || isStalled;
+    }
+}

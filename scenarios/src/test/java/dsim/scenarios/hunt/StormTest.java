@@ -1,0 +1,189 @@
+package dsim.scenarios.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Range;
+import dsim.actor.Address;
+import dsim.document.Status;
+import dsim.fault.FaultKind;
+import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
+import dsim.random.Seed;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Chaos;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trial.LocalExecutor;
+import dsim.scenarios.trial.Outcomes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StormTest {
+
+    private static final String BULLY = "{stop: {at: 20s}, nodes: {p: {run: bully, count: 4}}, ";
+    private static final String STORM = "chaos: {storm: true}}";
+
+    private static List<Scenario> seeds(Scenario scenario) {
+        return IntStream.rangeClosed(1, 30)
+                .mapToObj(seed -> scenario.withSeed(Seed.of(seed)))
+                .toList();
+    }
+
+    private static ScenarioDraft draft(String yaml) {
+        return new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("s.yaml", yaml)
+                .draft()
+                .orElseThrow();
+    }
+
+    private static Hunt.Result hunt(String yaml) {
+        SeedSearch search = new SeedSearch(new Hunt(Scenario.parse(yaml), yaml, Seed.of(1), 20, true, false));
+        search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
+        return search.result();
+    }
+
+    @Test
+    void staysWithinTheLimitsOfItsChaos() {
+        for (Scenario scenario : seeds(
+                Scenario.parse(
+                        BULLY
+                                + "chaos: {storm: true, kinds: [pause, loss], nodes: [p1, p2], for: 100ms..300ms, from: 3s, to: 9s}}"))) {
+            List<FaultReport.Line> lines =
+                    ScenarioRun.evaluate(scenario).ledger().lines();
+            assertFalse(lines.isEmpty());
+            for (FaultReport.Line line : lines) {
+                FaultSchedule.Entry fault = line.entry();
+                long lasting = fault.lasting().orElseThrow().toMillis();
+                List<Address> hit =
+                        line.parts().isEmpty() ? line.nodes() : line.parts().get(0);
+
+                assertTrue(
+                        Set.of(FaultKind.PAUSE, FaultKind.LOSS)
+                                .contains(fault.fault().kind()),
+                        line::toString);
+                assertTrue(Range.closed(100L, 300L).contains(lasting), line::toString);
+                assertTrue(
+                        Range.closed(3000L, 9000 - lasting).contains(fault.at().toMillis()), line::toString);
+                assertTrue(hit.stream().map(Address::host).allMatch(Set.of("p1", "p2")::contains), line::toString);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        always: at-most-one-leader            | 16000
+        finally: leader-agreed                | 10000
+        eventually: leader-agreed             | 10000
+        eventually: leader-agreed, within: 7s | 12999
+        """)
+    void leavesTheCalmThatTheChecksNeed(String check, long endMillis) {
+        Scenario scenario = Scenario.parse(BULLY + "expect: [{" + check + "}], " + STORM);
+
+        assertEquals(
+                Duration.ofMillis(endMillis), scenario.chaos().orElseThrow().to());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lan                                        | true
+        {order: fifo}                              | false
+        {links: [{from: p1, to: p2, order: fifo}]} | false
+        """)
+    void reordersUnlessTheScenarioAsksForOrder(String network, boolean reorders) {
+        Scenario scenario = Scenario.parse(BULLY + "network: " + network + ", " + STORM);
+
+        assertEquals(reorders, scenario.chaos().orElseThrow().kinds().contains(Chaos.Kind.REORDER));
+    }
+
+    @Test
+    void runsTheSameWhenItsFaultsAreListed() {
+        ScenarioDraft draft = draft(BULLY + STORM);
+        for (Scenario scenario : seeds(draft.compile().orElseThrow())) {
+            Scenario listed = Shrinker.listed(draft, scenario, "").compile().orElseThrow();
+
+            assertEquals(
+                    ScenarioRun.evaluate(scenario).digest(),
+                    ScenarioRun.evaluate(listed).digest());
+        }
+    }
+
+    @Test
+    void leavesAPlannedRestartItsNode() {
+        for (Scenario scenario : seeds(
+                Scenario.parse(BULLY + "faults: [{at: 5s, crash: p1}, {at: 9s, restart: last-crashed}], " + STORM))) {
+            List<FaultReport.Line> lines =
+                    ScenarioRun.evaluate(scenario).ledger().lines();
+
+            assertTrue(lines.get(1).nodes().containsAll(lines.get(0).nodes()), scenario.seed()::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {at: 19s, crash: p1}                    | PASS
+        {lose: p1->p2 Ok#1}                     | VACUOUS
+        {lose: p1->p2 Ok#1, may-be-idle: true}  | PASS
+        """)
+    void doesNotHideAPlannedFaultThatNeverHappens(String fault, Status expected) {
+        for (String chaos : List.of(STORM, "chaos: {kinds: [pause]}}")) {
+            Outcomes outcomes =
+                    hunt(BULLY + "faults: [" + fault + "], " + chaos).outcomes();
+
+            assertEquals(expected, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
+            assertEquals(expected, outcomes.verdict(Outcomes.Demand.HALF_OF_THE_RUNS));
+        }
+    }
+
+    @Test
+    void isVacuousIfNoSeedMakesProgress() {
+        Outcomes outcomes = hunt("{stop: {at: 5s}, nodes: {n: {run: raft, count: 3}}, expect: [{linearizable: map}],"
+                        + " workload: [{at: 4.9s, do: put, node: n, key: a, value: b}], " + STORM)
+                .outcomes();
+
+        assertEquals(20, outcomes.stalled());
+        assertEquals(Status.VACUOUS, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
+    }
+
+    @Test
+    void countsWhatHappenedInATypicalRun() {
+        assertEquals(
+                new Activity.Typical(2, OptionalLong.of(2), OptionalLong.empty()),
+                hunt(BULLY + "faults: [{at: 5s, crash: leader}, {at: 12s, crash: leader}]}")
+                        .typical());
+    }
+
+    @Test
+    void shrinksByWholeHabitsFirst() {
+        String yaml = "{stop: {at: 200s}, nodes: {p: {run: bully, count: 4}}, expect: [{always: at-most-one-leader}], "
+                + STORM;
+        Shrinker.Failing first =
+                Shrinker.explicit(draft(yaml), hunt(yaml).firstFailing().orElseThrow(), "a test");
+        int all = first.draft().list("faults").size();
+        List<Integer> removed = new ArrayList<>();
+
+        Shrinker.Failing last = Shrinker.shrink(first, event -> {}, () -> false, new Shrinker.Listener() {
+            @Override
+            public void onProgress(String size) {}
+
+            @Override
+            public void onSmaller(Shrinker.Failing smaller) {
+                removed.add(all - smaller.draft().list("faults").size());
+            }
+        });
+
+        int atFirst = removed.stream().filter(count -> count > 0).findFirst().orElseThrow();
+        assertTrue(first.habits().stream().anyMatch(habit -> habit.size() == atFirst));
+        assertFalse(last.result().scenario().faults().entries().stream().anyMatch(FaultSchedule.Entry::mayBeIdle));
+    }
+}
