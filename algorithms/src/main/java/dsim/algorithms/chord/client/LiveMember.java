@@ -53,9 +53,19 @@ public final class LiveMember implements AdvisingObserver {
     public ImmutableList<Section> sections() {
         Answer answer = Answer.of(latest.map(links -> "At the end, " + ChordNarration.linked("the node", links) + ".")
                 .orElse(""));
-        return fingers.map(known -> FingerTable.of(known, config.format().space()))
+        return latest.map(links ->
+                        FingerTable.of(withSuccessor(links), config.format().space()))
                 .map(table -> ImmutableList.<Section>of(table, answer.showing(table)))
                 .orElse(ImmutableList.of(answer));
+    }
+
+    /** The first finger is the successor. A member reports no fingers if the successor is its only finger. */
+    private Fingers withSuccessor(Linked links) {
+        Stream<Peer> reported = fingers.filter(known -> known.self().equals(links.self())).stream()
+                .flatMap(known -> known.fingers().stream());
+        return new Fingers(
+                links.self(),
+                Stream.concat(links.successors().stream().limit(1), reported).collect(ImmutableList.toImmutableList()));
     }
 
     @Override

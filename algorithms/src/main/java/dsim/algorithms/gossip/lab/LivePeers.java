@@ -35,7 +35,7 @@ final class LivePeers implements AdvisingObserver {
     private final LabPeer.Config config;
     private final Set<Address> known = new LinkedHashSet<>();
     private final Set<String> dead = new LinkedHashSet<>();
-    private final Set<Address> answeringSeeds = new HashSet<>();
+    private final Set<Address> unreachableSeeds = new HashSet<>();
     private long received;
     private String cause = "";
 
@@ -68,8 +68,10 @@ final class LivePeers implements AdvisingObserver {
             neighbours.remove(peer, report.neighbour().address().name());
             dead.add(report.neighbour().address().name());
         } else if (event.subject() instanceof LabObservation.ListReceived list) {
-            answeringSeeds.add(list.seed());
+            unreachableSeeds.remove(list.seed());
             known.addAll(list.peers());
+        } else if (event.subject() instanceof LabObservation.SeedUnreachable none) {
+            unreachableSeeds.add(none.seed());
         } else if (event.subject() instanceof LabObservation.GossipReceived) {
             received++;
         } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Unknown) {
@@ -90,7 +92,7 @@ final class LivePeers implements AdvisingObserver {
     @Override
     public ImmutableList<String> remedy() {
         return config.bootstrap().seeds().stream()
-                .filter(seed -> cause.isEmpty() && !answeringSeeds.contains(seed))
+                .filter(unreachableSeeds::contains)
                 .findFirst()
                 .map(seed -> ImmutableList.of("live", "gossip-seed", "--listen", seed.toString()))
                 .orElse(ImmutableList.of());
