@@ -77,6 +77,7 @@ final class DroppedPlan {
                         .build());
     }
 
+    /** Also true if the run was too short for any node to take the role. */
     private boolean needsPlanForRole() {
         return onlyWithPlan(run -> !run.roles().isEmpty());
     }
@@ -95,7 +96,8 @@ final class DroppedPlan {
         }
         Predicate<RunResult> isTested = run -> !run.verdicts().get(check).isVacuous();
         return UntestedChecks.isUnknownMetric(live, check)
-                || (UntestedChecks.hasSeenNothing(verdict) && (!live.roles().isEmpty() || onlyWithPlan(isTested)));
+                || (UntestedChecks.hasSeenNothing(verdict)
+                        && (!live.roles().isEmpty() || onlyWithPlan(isTested) || needsPlanForRole()));
     }
 
     /** Whether something happens with the plan, but not without it. If that cannot be simulated, a workload may be the reason. */

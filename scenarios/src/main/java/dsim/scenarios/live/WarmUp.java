@@ -19,7 +19,10 @@ public final class WarmUp {
     private static final Duration AT_MOST = Duration.ofSeconds(2);
 
     private static final long LOOK_EVERY_NANOS = Duration.ofMillis(2).toNanos();
-    private static final int REHEARSAL_LOOKS = 50;
+    private static final int REHEARSAL_LOOKS = 120;
+
+    /** The request is repeated, so that Java compiles the code that handles it. */
+    private static final int LOOKS_PER_REQUEST = 8;
 
     private WarmUp() {}
 
@@ -32,9 +35,9 @@ public final class WarmUp {
             return;
         }
         try (LiveRun copy = LiveRun.open(plan, registry, Optional.empty(), "")) {
-            copy.listener(listener.apply(copy.scenario())).sendFirstRequest();
+            copy.listener(listener.apply(copy.scenario()));
             copy.control().at(0, () -> stopAfter(REHEARSAL_LOOKS, copy));
-            copy.carryOut(Optional.of(AT_MOST));
+            copy.carryOut(Optional.empty());
         } catch (EndpointException e) {
             // the real run reports this error
         }
@@ -42,6 +45,9 @@ public final class WarmUp {
 
     /** Counts turns of the host instead of time, so that the rehearsal gets equally far on a busy machine. */
     private static void stopAfter(int looks, LiveRun copy) {
+        if (looks % LOOKS_PER_REQUEST == 0) {
+            copy.sendFirstRequest();
+        }
         copy.control()
                 .at(
                         copy.control().nanos() + LOOK_EVERY_NANOS,

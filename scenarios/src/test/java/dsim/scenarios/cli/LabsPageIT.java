@@ -5,22 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.io.Closer;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
@@ -81,21 +82,24 @@ class LabsPageIT {
         }
     }
 
-    private static String withFreePorts(String lab) throws IOException {
+    /** A page names a port before its server starts. Meanwhile, another test could get any port of the range that port 0 draws from. */
+    private static String withFreePorts(String lab) {
+        Iterator<Integer> unused =
+                IntStream.range(20_000, 30_000).filter(LabsPageIT::isFree).iterator();
         Map<String, String> free = new HashMap<>();
-        try (Closer sockets = Closer.create()) {
-            for (String port : PORT.matcher(lab)
-                    .results()
-                    .map(MatchResult::group)
-                    .distinct()
-                    .toList()) {
-                free.put(
-                        port,
-                        Integer.toString(sockets.register(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-                                .getLocalPort()));
-            }
+        return PORT.matcher(lab)
+                .replaceAll(port ->
+                        free.computeIfAbsent(port.group(), any -> unused.next().toString()));
+    }
+
+    private static boolean isFree(int port) {
+        try {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            new DatagramSocket(port, InetAddress.getLoopbackAddress()).close();
+            return true;
+        } catch (IOException e) {
+            return false;
         }
-        return PORT.matcher(lab).replaceAll(port -> Objects.requireNonNull(free.get(port.group())));
     }
 
     private void type(String line) {

@@ -11,6 +11,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Map;
 
 /** Prints the sentences of a {@link Narrator} as the events happen. */
@@ -44,6 +45,15 @@ public final class Narration implements TraceSink {
     public Narration(Scenario scenario, Output output) {
         this.narrator = new Narrator(scenario);
         this.output = output;
+    }
+
+    /** Formats the sentences and discards them, for a rehearsal. */
+    public static Narration unseen(Scenario scenario, Console console) {
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        return new Narration(
+                scenario,
+                (nanos, sentence, details) -> print(
+                        nanos, sentence, details, nowhere, console.screen().width()));
     }
 
     /** Makes sentences say where the nodes of a live run really listen, in place of {@code at p1:1}. */
@@ -82,8 +92,10 @@ public final class Narration implements TraceSink {
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */
     public static void print(long nanos, String sentence, ImmutableList<String> details, Console console) {
-        PrintWriter out = console.out();
-        int width = console.screen().width();
+        print(nanos, sentence, details, console.out(), console.screen().width());
+    }
+
+    private static void print(long nanos, String sentence, ImmutableList<String> details, PrintWriter out, int width) {
         String margin = PlainText.rightAligned(RunReport.time(nanos), TIME) + "  ";
         for (String line : PlainText.wrapped(PlainText.escaped(sentence), width - margin.length())) {
             out.print(margin + line + "\n");

@@ -93,7 +93,7 @@ public final class LiveRunCommand implements Callable<Integer> {
             throw new UsageException("");
         }
         LivePlan plan = LivePlan.of(reading).asPlanned();
-        WarmUp.rehearse(plan, console.algorithms(), copy -> new Narration(copy, (nanos, sentence, details) -> {}));
+        WarmUp.rehearse(plan, console.algorithms(), copy -> Narration.unseen(copy, console));
         return plan;
     }
 
