@@ -1,6 +1,7 @@
 package dsim.algorithms.raft;
 
 import com.google.common.base.Splitter;
+import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.algorithms.raft.RaftInput.Get;
 import dsim.algorithms.raft.RaftInput.Put;
@@ -17,6 +18,8 @@ import java.util.Set;
  * n1#3 a=v} and {@code get n1#4 a}. The node of that request answers when it applies the command.
  */
 final class KeyValueStore {
+
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     private final Context<?, ?> context;
     private final Map<String, String> values = new HashMap<>();
@@ -48,10 +51,16 @@ final class KeyValueStore {
     }
 
     private String begin(Operation operation, String verb, String argument) {
-        String command = verb + " " + context.self().host() + "#" + operation.id() + " " + argument;
+        String command = verb + " " + nodeName() + "#" + operation.id() + " " + argument;
         context.emit(operation);
         waiting.put(command, operation.id());
         return command;
+    }
+
+    /** The nodes of a live run share their host, and differ only in the ports that the operating system has chosen. */
+    private String nodeName() {
+        Address self = context.self();
+        return self.port() >= FIRST_EPHEMERAL_PORT ? self.toString() : self.host();
     }
 
     private static String escaped(String key) {
