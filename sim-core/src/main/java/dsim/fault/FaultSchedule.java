@@ -45,11 +45,17 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
 
     /**
      * Returns the time at which the last fault is over. A fault without a duration is over when it begins. A fault that waits for a
-     * condition counts with its earliest time.
+     * condition counts with its earliest time. A reordering is over when it no longer holds back any datagram.
      */
     public Duration end() {
         return entries.stream()
-                .map(entry -> entry.at().plus(entry.lasting().orElse(Duration.ZERO)))
+                .map(entry -> entry.at()
+                        .plus(entry.lasting().orElse(Duration.ZERO))
+                        .plus(
+                                entry.fault() instanceof Fault.Reorder reorder
+                                                && entry.lasting().isPresent()
+                                        ? reorder.delay()
+                                        : Duration.ZERO))
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
     }

@@ -118,9 +118,16 @@ final class Storm {
     }
 
     private Entry fault(Kind kind, Duration at, Duration lasting, Named target, Rng rng) {
-        return kind == Kind.PARTITION
-                ? faults.isolation(at, lasting, target)
-                : faults.of(kind, at, lasting, target, rng);
+        return switch (kind) {
+            case PARTITION -> faults.isolation(at, lasting, target);
+            case SLOW -> faults.slow(at, lasting, target, delay(at, lasting, rng));
+            default -> faults.of(kind, at, lasting, target, rng);
+        };
+    }
+
+    /** A delay that is no longer than its fault, so that the links recover before the habit strikes again or the calm begins. */
+    private Duration delay(Duration at, Duration lasting, Rng rng) {
+        return millis(nanos(Comparators.min(lasting, chaos.to().minus(at).minus(lasting))) * logUniform(rng, 0.1, 1));
     }
 
     /** One long spell of an unreliable network, or several spells if a fault must not last that long. */
