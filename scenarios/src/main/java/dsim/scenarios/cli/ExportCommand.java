@@ -103,7 +103,8 @@ final class ExportCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "NODE",
             split = ",",
-            description = "Only these nodes or groups, and the messages or links between them.")
+            description =
+                    "Only these nodes or groups, and the messages or links between them. For a single node, all its messages.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(

@@ -8,7 +8,7 @@ import dsim.trace.MessageTypes;
  * Selects events of a run.
  *
  * @param time when a message is sent, or another event happens, in nanoseconds since the run began
- * @param nodes the names of both nodes of a message, or of the node of another event; empty: all
+ * @param nodes the names of the chosen nodes; empty: all
  * @param types types of messages, observations and timers; empty: all
  */
 public record EventFilter(Range<Long> time, ImmutableSet<String> nodes, ImmutableSet<String> types) {
@@ -18,6 +18,12 @@ public record EventFilter(Range<Long> time, ImmutableSet<String> nodes, Immutabl
 
     public boolean selects(long atNanos, String node) {
         return time.contains(atNanos) && hasNode(node);
+    }
+
+    /** Selects the messages between the chosen nodes. If only one node is chosen, selects all messages from it and to it. */
+    public boolean selects(long sentAtNanos, String from, String to) {
+        return time.contains(sentAtNanos)
+                && (nodes.size() == 1 ? hasNode(from) || hasNode(to) : hasNode(from) && hasNode(to));
     }
 
     public boolean hasNode(String node) {

@@ -334,8 +334,8 @@ public final class SpaceTimeRecorder implements TraceSink {
         int sample = (int) Mix.finish(event.message());
         sent++;
         if (isKept(event.timeNanos(), sample)
-                && filter.selects(event.timeNanos(), event.node().host())
-                && filter.selects(event.timeNanos(), event.peer().host())
+                && filter.selects(
+                        event.timeNanos(), event.node().host(), event.peer().host())
                 && filter.selects(event.subject())) {
             messages++;
             underWay.put(

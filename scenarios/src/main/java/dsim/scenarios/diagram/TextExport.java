@@ -13,10 +13,12 @@ import dsim.reports.print.PlainText;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Writes recorded events in the text formats of other tools. */
@@ -213,8 +215,10 @@ public final class TextExport {
                   <key id="dropped" for="edge" attr.name="dropped" attr.type="int"/>
                   <graph edgedefault="directed">
                 """, extent()));
+        Set<Integer> linked = new HashSet<>();
+        edges.keySet().forEach(edge -> linked.addAll(edge.subList(0, 2)));
         for (int node = 0; node < run.places.size(); node++) {
-            if (run.filter.hasNode(run.places.get(node))) {
+            if (linked.contains(node) || run.filter.hasNode(run.places.get(node))) {
                 graph.append("    <node id=\"n" + node + "\">" + data("name", run.places.get(node)) + "</node>\n");
             }
         }

@@ -71,8 +71,8 @@ public final class PacketCapture implements TraceSink {
         if (event.kind() == Kind.SEND) {
             sent++;
             MessageIdentity identity = identities.next(event.node(), event.peer(), event.subject());
-            if (filter.selects(event.timeNanos(), event.node().host())
-                    && filter.selects(event.timeNanos(), event.peer().host())
+            if (filter.selects(
+                            event.timeNanos(), event.node().host(), event.peer().host())
                     && filter.selects(event.subject())) {
                 messages.add(new Message(event.timeNanos(), identity, event.subject()));
             }
