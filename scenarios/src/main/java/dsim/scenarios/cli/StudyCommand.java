@@ -13,6 +13,7 @@ import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.ParamOption;
 import dsim.scenarios.cli.option.RecordOptions;
 import dsim.scenarios.cli.option.ReportOptions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -25,6 +26,9 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param <O> its options
  */
 final class StudyCommand<O extends Record> implements Callable<Integer> {
+
+    /** The studies that most users come for. */
+    private static final ImmutableList<String> FIRST = ImmutableList.of("alpha", "elections");
 
     private final Console console;
     private final Study<O> study;
@@ -44,16 +48,20 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
 
     /** The command {@code measure} with its studies. */
     static CommandLine all(Console console, ImmutableList<String> words) {
-        Subcommands studies = new Subcommands().with("powerlaw", () -> new PowerLawCommand(console));
-        if (!studies.areEnoughFor(words)) {
+        Subcommands studies = new Subcommands();
+        if (!words.isEmpty() && !words.get(0).equals("powerlaw")) {
             console.algorithms().providers(AlgorithmProvider.class).stream()
                     .flatMap(provider -> provider.studies().stream())
+                    .sorted(Comparator.comparing(study -> !FIRST.contains(study.word())))
                     .forEach(study -> studies.with(study.word(), () -> new StudyCommand<>(console, study).spec));
         }
+        studies.with("powerlaw", () -> new PowerLawCommand(console));
         return studies.group(
                 words,
                 "Runs a study: many runs or values, compared with theory.",
                 "which study? For example:",
+                console.call().with("measure", "alpha"),
+                console.call().with("measure", "elections"),
                 console.call().with("measure", "powerlaw", "degrees.txt"));
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -72,8 +73,12 @@ final class Subcommands {
      * @param words the arguments after its name
      * @param question the error if no subcommand is named
      */
-    CommandLine group(ImmutableList<String> words, String description, String question, dsim.document.Command example) {
-        CommandLine line = below(new Group(new UsageException(question, ImmutableList.of(example.toString()))), words);
+    CommandLine group(
+            ImmutableList<String> words, String description, String question, dsim.document.Command... examples) {
+        CommandLine line = below(
+                new Group(new UsageException(
+                        question, Stream.of(examples).map(Object::toString).collect(ImmutableList.toImmutableList()))),
+                words);
         line.getCommandSpec().usageMessage().description(description);
         return line;
     }

@@ -121,7 +121,7 @@ public record RunSummary(
                 .putAll(vacuous.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("vacuous", json(vacuous)))
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
-                .putAll(faults.isStalled() ? ImmutableMap.of("stalled", true) : ImmutableMap.of())
+                .putAll(faults.isStalled() ? ImmutableMap.of("withoutProgress", true) : ImmutableMap.of())
                 .putAll(
                         faults.idlePlanned().isEmpty()
                                 ? ImmutableMap.of()
@@ -163,7 +163,7 @@ public record RunSummary(
                     strings(json, "warnings"),
                     new FaultEffects(
                             json.get("randomFaultsMissed") instanceof Boolean missed && missed,
-                            json.get("stalled") instanceof Boolean stalled && stalled,
+                            json.get("withoutProgress") instanceof Boolean stalled && stalled,
                             strings(json, "idleFaults")));
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());

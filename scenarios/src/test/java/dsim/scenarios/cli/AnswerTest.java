@@ -233,11 +233,9 @@ class AnswerTest {
                 .run("--help")
                 .out()
                 .lines()
-                .dropWhile(line -> !line.equals("Commands:"))
-                .takeWhile(line -> !line.isEmpty())
                 .toList();
 
-        assertTrue(commands.size() > 10, commands.toString());
+        assertTrue(commands.size() > 10 && commands.size() < 24, commands.toString());
         assertEquals(
                 List.of(),
                 commands.stream().filter(line -> line.startsWith("   ")).toList());

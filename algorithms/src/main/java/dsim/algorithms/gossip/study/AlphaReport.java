@@ -198,7 +198,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     private Table quality() {
         return Table.of(
                         "",
-                        "Exact discrete fits, with 95 % interval (LR: Vuong's z, positive for the power law)",
+                        "Discrete fits, with 95 % interval (LR: Vuong's z, positive for the power law)",
                         Iterables.filter(fits, DegreeFit::isLargeEnough))
                 .leading(2)
                 .words("", "rule", fit -> fit.theory().title())
