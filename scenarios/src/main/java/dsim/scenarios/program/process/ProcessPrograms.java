@@ -116,7 +116,9 @@ public final class ProcessPrograms implements Programs {
                 .map(node -> node.config().edition())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        int unmatched = edition.has(Behaviour.OPTIONAL_RULES) ? run.idleRules().indispensable() : idle.size();
+        int unmatched = edition.has(Behaviour.OPTIONAL_RULES)
+                ? run.idleRules().indispensable()
+                : run.idleRules().count();
         return new Findings(
                 warnings.build(),
                 idle,

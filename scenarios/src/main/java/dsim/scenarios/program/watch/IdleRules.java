@@ -2,14 +2,19 @@ package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The rules of {@code watch:} that have matched nothing in a run. */
 public final class IdleRules {
@@ -54,13 +59,33 @@ public final class IdleRules {
                 .count();
     }
 
-    /** A warning for each idle rule. Many runs lose no link, so a rule for {@code unlink} gets none. */
+    /** How many rules get a warning. A rule counts once for each of its groups. */
+    public int count() {
+        return (int) reported().count();
+    }
+
+    /** Many runs lose no link, so a rule for {@code unlink} gets no warning. */
+    private Stream<Rule> reported() {
+        return idle.keySet().stream()
+                .filter(each -> !each.rule.values().keySet().equals(ImmutableSet.of(WatchRule.Key.UNLINK)));
+    }
+
+    /** One warning for each idle rule, which names all groups that share the rule. */
     public ImmutableList<String> warnings() {
-        return idle.entrySet().stream()
-                .filter(each -> !each.getKey().rule.values().keySet().equals(ImmutableSet.of(WatchRule.Key.UNLINK)))
-                .map(each -> "the watch rule '" + each.getKey().rule.pattern() + "' matched no "
-                        + each.getKey().noun() + " of group " + each.getKey().group
-                        + each.getValue().clause(each.getKey().noun()))
-                .collect(ImmutableList.toImmutableList());
+        Map<WatchRule, List<Rule>> uses = new LinkedHashMap<>();
+        reported()
+                .forEach(use ->
+                        uses.computeIfAbsent(use.rule, any -> new ArrayList<>()).add(use));
+        return uses.values().stream().map(this::warning).collect(ImmutableList.toImmutableList());
+    }
+
+    private String warning(List<Rule> uses) {
+        Rule first = uses.get(0);
+        NearestLines nearest = new NearestLines(first.rule.pattern(), 1);
+        uses.forEach(use -> nearest.offerAll(Objects.requireNonNull(idle.get(use))));
+        return "the watch rule '" + first.rule.pattern() + "' matched no " + first.noun()
+                + (uses.size() == 1 ? " of group " : " of groups ")
+                + String.join(", ", Lists.transform(uses, Rule::group))
+                + nearest.clause(first.noun());
     }
 }

@@ -57,6 +57,10 @@ final class NearestLines {
         }
     }
 
+    void offerAll(NearestLines other) {
+        other.nearest.forEach(near -> offer(near.line));
+    }
+
     /** The end of an explanation, such as {@code ; nearest: 'Leader: 4'}. */
     String clause(String noun) {
         return nearest.isEmpty()
