@@ -7,7 +7,7 @@ import sys
 from importlib.machinery import PathFinder
 from typing import Any, NoReturn
 
-from . import edition, files, reports
+from . import edition, files, reports, scheduler
 from .patching import after_import, replace
 
 _EVENTS = frozenset((
@@ -45,10 +45,12 @@ def _is_redirected(event: str, arguments: tuple[Any, ...], caller: Any) -> bool:
 def _refuse_import(module: str) -> NoReturn:
     if not edition.has("CATCHABLE_IMPORTS"):
         reports.unsupported("import " + module)
-    package = "the native package " + module.partition(".")[0]
-    reports.warn(package + " is not loaded in the simulator")
-    reports.ignored(package)
-    raise reports.RefusedImportError(module)
+    package = module.partition(".")[0]
+    reports.warn(f"the native package {package} is not loaded in the simulator")
+    if package != "uvloop":  # it only makes asyncio faster, so it cannot have prevented a failure
+        reports.ignored("the native package " + package)
+    refused_at = scheduler.step_time
+    raise reports.RefusedImportError(module, lambda: scheduler.step_time > refused_at)
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:

@@ -32,9 +32,11 @@ _warnings: set[str] = set()
 class RefusedImportError(ModuleNotFoundError):
     """A package cannot be simulated. A library that merely tries to import the package goes on without it."""
 
-    def __init__(self, module: str) -> None:
+    def __init__(self, module: str, has_waited: Callable[[], bool]) -> None:
         super().__init__(f"the simulator does not load the native package {module}", name=module)
         self.where = here()
+        self.has_waited = has_waited
+        """Whether the program has waited for anything since the import, which shows that it has carried on."""
 
 
 def is_program(path: str) -> bool:
@@ -119,7 +121,8 @@ def _refused_import(error: BaseException | None) -> RefusedImportError | None:
 
 def end_if_refused(error: BaseException) -> None:
     """Ends the run without a verdict if the program cannot do without a package that dsim has refused."""
-    if refused := _refused_import(error):
+    refused = _refused_import(error)
+    if refused and not (isinstance(error, SystemExit) and refused.has_waited()):
         unsupported(f"import {refused.name}", refused.where)
 
 
