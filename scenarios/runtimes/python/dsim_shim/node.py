@@ -104,12 +104,12 @@ def _prepare(setup: dict[str, Any]) -> None:
     os.environ.update(setup["environment"])
     if modules := setup["environment"].get("PYTHONPATH"):
         sys.path[:0] = map(os.path.abspath, modules.split(os.pathsep))
-    for name in _IGNORED_VARIABLES:
-        if name in setup["environment"]:
-            reports.ignored("the variable " + name)
     time.tzset()
     reports.folder, names.host_name, names.own_ip = setup["cwd"], setup["host"], setup["ip"]
     disk.mount(setup["disk"], setup["cwd"], shared=setup["shared"])
+    for name in _IGNORED_VARIABLES:
+        if name in setup["environment"]:
+            reports.ignored("the variable " + name)
     confinement.start((setup["disk"], setup["stacks"], loader.cache))
     syncs.is_on = setup["syncs"]
     endpoints.has_buffers = setup["buffers"]

@@ -18,8 +18,10 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.trial.RunSummary;
 import dsim.scenarios.trial.SeedList;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -174,7 +176,7 @@ public record GradeReport(
                                 Iterables.filter(marks, mark -> !why(mark).isEmpty()))
                         .words("", "student", mark -> mark.submission().student())
                         .words("", "result", GradeReport::result)
-                        .words("", "why", mark -> why(mark) + detail(mark))
+                        .words("", "why", mark -> cause(mark) + detail(mark) + ignoredSettings(mark))
                         .build());
     }
 
@@ -195,6 +197,16 @@ public record GradeReport(
 
     /** The reason for a result in a few words; empty for a pass without a remark. */
     public static String why(Mark mark) {
+        return cause(mark) + ignoredSettings(mark);
+    }
+
+    /** A clause about the settings that dsim has ignored, which may be why a student has not passed; empty if there are none. */
+    private static String ignoredSettings(Mark mark) {
+        List<String> ignored = RunSummary.ignoredIn(mark.runs().stream().map(GradedRun::summary));
+        return ignored.isEmpty() || mark.result() == Mark.Result.PASSED ? "" : "; " + IgnoredSettings.clause(ignored);
+    }
+
+    private static String cause(Mark mark) {
         Mark.Kind kind = mark.finding().kind();
         String exits = mark.runsWithExit() == 0 ? "" : "exited with an error" + share(mark.runsWithExit(), mark);
         String alsoExits = exits.isEmpty() ? "" : "; " + exits;
@@ -254,7 +266,7 @@ public record GradeReport(
                         "firstSeed",
                         "first failing seed",
                         mark -> mark.failedRuns().stream().findFirst().map(run -> RunReport.seed(run.seed())))
-                .words("reason", "reason", mark -> mark.finding().observed())
+                .words("reason", "reason", mark -> mark.finding().observed() + ignoredSettings(mark))
                 .numbers("openSeeds", "open seeds", Mark::openRuns)
                 .numbers("seedsWithExit", "seeds with an error exit", Mark::runsWithExit)
                 .words(

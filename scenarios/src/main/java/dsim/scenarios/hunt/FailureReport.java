@@ -9,7 +9,6 @@ import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
-import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
@@ -96,10 +95,7 @@ public final class FailureReport {
                     assumptions));
         }
         sections.add(new Listing("test", "As a test", test(smallest, file)));
-        return sections.add(
-                        answer(smallest, file),
-                        IgnoredSettings.answer(smallest.result().sections()))
-                .build();
+        return sections.add(answer(smallest, file)).build();
     }
 
     private static Answer answer(Shrinker.Failing smallest, String file) {

@@ -29,6 +29,7 @@ public record Hunt(
      * @param requests the client requests of all runs, by their outcomes
      * @param open why runs without a failure have not passed, by the index of the seed
      * @param warnings the most frequent ones of the runs
+     * @param ignored the settings that dsim has not simulated in the runs that have not passed
      * @param samples the digests of a few seeds, the first failing one among them
      */
     public record Result(
@@ -40,6 +41,7 @@ public record Hunt(
             ImmutableMap<ClientRequest.Outcome, Long> requests,
             ImmutableSortedMap<Long, String> open,
             ImmutableList<String> warnings,
+            ImmutableList<String> ignored,
             ImmutableMap<Seed, String> samples) {
 
         public Optional<Seed> firstFailing() {

@@ -9,9 +9,11 @@ import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
+import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Proportion;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.SeedList;
@@ -101,11 +103,16 @@ public final class HuntReport {
                         outcomes.lack().orElse(""),
                         firstOpen())
                 .showing(Iterables.toArray(Iterables.filter(all.build(), this::isEvidence), Section.class)));
+        all.addAll(failure);
+        Status verdict = outcomes.verdict(Outcomes.Demand.EVERY_RUN);
+        if (verdict != Status.PASS) {
+            all.addAll(IgnoredSettings.sections(result.ignored())).add(IgnoredSettings.answer(result.ignored()));
+        }
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
-                outcomes.verdict(Outcomes.Demand.EVERY_RUN),
+                verdict,
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
-                all.addAll(failure).build());
+                all.build());
     }
 
     /** The places of thread switches only matter as a limit of a hunt that has found nothing. Warnings are shown anyway. */

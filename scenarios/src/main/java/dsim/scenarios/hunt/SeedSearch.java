@@ -10,6 +10,7 @@ import dsim.check.ClientRequest;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.FaultEffects;
@@ -48,6 +49,7 @@ public final class SeedSearch {
             ImmutableLongArray requests,
             Evidence evidence,
             ImmutableList<String> warnings,
+            ImmutableList<String> ignored,
             String digest,
             ImmutableLongArray aim)
             implements RunExecutor.JudgedRun {
@@ -80,6 +82,7 @@ public final class SeedSearch {
                                     Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
                             Evidence.of(result, scenario, endings),
                             result.warnings(),
+                            IgnoredSettings.in(result.sections()),
                             result.digest(),
                             aim));
         }
@@ -172,6 +175,10 @@ public final class SeedSearch {
                                 .sum()),
                 open(counted, ending, outcomes.isMostlyStalled()),
                 RunWarnings.of(counted.values().stream().map(Run::warnings)),
+                counted.values().stream()
+                        .flatMap(run -> run.ignored().stream())
+                        .distinct()
+                        .collect(ImmutableList.toImmutableList()),
                 samples(counted));
     }
 

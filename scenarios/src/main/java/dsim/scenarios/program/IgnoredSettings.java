@@ -13,21 +13,32 @@ public final class IgnoredSettings {
 
     private IgnoredSettings() {}
 
-    /** The sections for the result of a run; none if nothing was ignored. */
+    /** The sections that list the settings in a result or report; none if nothing was ignored. */
     public static ImmutableList<Section> sections(ImmutableList<String> settings) {
         return settings.isEmpty()
                 ? ImmutableList.of()
                 : ImmutableList.of(new Paragraphs(KEY, "Not simulated", settings));
     }
 
-    /** The sentence that stands beside the verdict; an empty answer if the sections of the result list no setting. */
-    public static Answer answer(List<Section> ofResult) {
+    /** The settings that the sections of a run's result list. A run that has passed lists none. */
+    public static ImmutableList<String> in(List<Section> ofResult) {
         for (Section section : ofResult) {
             if (section instanceof Paragraphs settings && settings.key().equals(KEY)) {
-                return Answer.of("dsim does not simulate " + String.join(" or ", settings.paragraphs())
-                        + ", so the program may behave differently on a real machine.");
+                return settings.paragraphs();
             }
         }
-        return Answer.of();
+        return ImmutableList.of();
+    }
+
+    /** The sentence that stands beside the verdict; an empty answer if there are no settings. */
+    public static Answer answer(List<String> settings) {
+        return settings.isEmpty()
+                ? Answer.of()
+                : Answer.of(clause(settings) + ", so the program may behave differently on a real machine.");
+    }
+
+    /** Names at least one setting, in a form that is short enough for a table. */
+    public static String clause(List<String> settings) {
+        return "dsim does not simulate " + String.join(" or ", settings);
     }
 }

@@ -27,6 +27,7 @@ import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunSummary;
@@ -206,6 +207,11 @@ public final class SweepReport {
             sections.add(purpose("The scenario as it is written, without the changes of this sweep", "asks"));
         }
         sections.add(SweepNotes.of(result.plan(), points, shown), answer());
+        if (result.outcome() != Status.PASS) {
+            ImmutableList<String> ignored =
+                    RunSummary.ignoredIn(result.runs().stream().flatMap(List::stream));
+            sections.addAll(IgnoredSettings.sections(ignored)).add(IgnoredSettings.answer(ignored));
+        }
         return new Document(
                 title(), result.outcome(), summary(), sections.build(), Optional.of(data()), ImmutableList.of());
     }

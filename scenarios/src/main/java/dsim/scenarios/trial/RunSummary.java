@@ -8,6 +8,7 @@ import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunReport;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The summary of one run of a sweep.
@@ -33,6 +35,7 @@ import java.util.function.Predicate;
  * @param vacuous the expectations that had too little to judge
  * @param metrics the metrics by name, and their parts by {@code name.part}; metrics without samples are absent
  * @param warnings the warnings about programs and about checks that saw no fact
+ * @param ignored the settings of programs that dsim has not simulated; empty if the run has passed
  * @param faults the effects of the faults
  */
 public record RunSummary(
@@ -45,6 +48,7 @@ public record RunSummary(
         ImmutableList<Failure> vacuous,
         ImmutableSortedMap<String, Double> metrics,
         ImmutableList<String> warnings,
+        ImmutableList<String> ignored,
         FaultEffects faults)
         implements RunExecutor.JudgedRun {
 
@@ -70,7 +74,13 @@ public record RunSummary(
                 select(result, Verdict::isVacuous),
                 metrics.buildOrThrow(),
                 result.warnings(),
+                IgnoredSettings.in(result.sections()),
                 FaultEffects.of(result, written));
+    }
+
+    /** The settings that dsim has not simulated in some runs, each named once. */
+    public static ImmutableList<String> ignoredIn(Stream<RunSummary> runs) {
+        return runs.flatMap(run -> run.ignored.stream()).distinct().collect(ImmutableList.toImmutableList());
     }
 
     @Override
@@ -122,6 +132,7 @@ public record RunSummary(
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
                 .putAll(faults.isStalled() ? ImmutableMap.of("withoutProgress", true) : ImmutableMap.of())
+                .putAll(ignored.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("notSimulated", ignored))
                 .putAll(
                         faults.idlePlanned().isEmpty()
                                 ? ImmutableMap.of()
@@ -161,6 +172,7 @@ public record RunSummary(
                     checks(json.get("vacuous") instanceof List<?> vacuous ? vacuous : List.of()),
                     metrics.buildOrThrow(),
                     strings(json, "warnings"),
+                    strings(json, "notSimulated"),
                     new FaultEffects(
                             json.get("randomFaultsMissed") instanceof Boolean missed && missed,
                             json.get("withoutProgress") instanceof Boolean stalled && stalled,

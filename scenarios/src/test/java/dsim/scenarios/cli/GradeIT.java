@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,23 @@ class GradeIT {
     void createLab(@TempDir Path directory) {
         PythonLab.assumePython();
         lab = new PythonLab(directory);
+    }
+
+    @Test
+    void manyRunsNameIgnoredSettingsUnlessTheyPass() throws IOException {
+        String setting = "dsim does not simulate the variable PYTHONHASHSEED";
+        lab.write("s.yaml", READY + "nodes: {p: {python: PYTHONHASHSEED=1 a.py}}");
+        lab.write("ann/a.py", "print('ready')");
+        lab.write("bob/a.py", "print('busy')");
+
+        for (String command :
+                List.of("grade s.yaml ", "sweep s.yaml --set nodes.p.folder=", "hunt s.yaml --set nodes.p.folder=")) {
+            assertThat(lab.dsim(command + "ann --seeds 1..2 --json").out())
+                    .isNotEmpty()
+                    .doesNotContain(setting);
+            lab.dsim(command + "bob --seeds 1..2 --json").assertSays(1, setting);
+            lab.dsim(command + "bob --seeds 1..2 --brief").assertSays(1, setting);
+        }
     }
 
     @Test

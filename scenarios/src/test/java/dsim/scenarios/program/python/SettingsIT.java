@@ -93,11 +93,25 @@ class SettingsIT {
                 .containsExactly("without");
         assertThat(lab.with("p.py", attempt + "raise KeyError").run(nodes).lines())
                 .containsExactly("KeyError");
+        assertThat(lab.with("p.py", attempt + "import time; time.sleep(1); print('served'); raise SystemExit(0)")
+                        .run(nodes)
+                        .lines())
+                .containsExactly("served");
         for (String reaction : List.of("raise", "raise ImportError('install it')", "raise SystemExit(1)")) {
             assertThatThrownBy(() -> lab.with("p.py", attempt + reaction).run(nodes))
                     .isInstanceOf(ProgramException.class)
                     .hasMessageContaining("p.py:2: import uvloop");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zmq, 1", "uvloop, 0"})
+    void refusedPackageIsNamedOnlyIfItCouldHavePreventedTheFailure(String name, int named) throws IOException {
+        lab.with(name + ".py", "").with("p.py", "try: import " + name + "\nexcept ImportError: pass\n1 / 0");
+
+        assertThat(IgnoredSettings.in(
+                        lab.run("nodes: {a: {python: p.py}}").result().sections()))
+                .hasSize(named);
     }
 
     @Test
