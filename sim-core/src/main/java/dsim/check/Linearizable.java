@@ -1,12 +1,12 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.LinkedListMultimap;
-import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +45,8 @@ public final class Linearizable implements Expectation {
 
     private final String name;
     private final Model model;
-    private final ListMultimap<String, Call> calls = LinkedListMultimap.create();
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<String, List<Call>> callsByKey = new LinkedHashMap<>();
     private final Map<Caller, Call> open = new HashMap<>();
     private long position;
 
@@ -78,7 +79,10 @@ public final class Linearizable implements Expectation {
         } else {
             Call call = new Call(event.node(), operation, position, event.timeNanos());
             open.put(caller, call);
-            calls.put(model == Model.MAP ? call.key() : "", call);
+            calls.add(call);
+            callsByKey
+                    .computeIfAbsent(model == Model.MAP ? call.key() : "", any -> new ArrayList<>())
+                    .add(call);
         }
     }
 
@@ -89,7 +93,7 @@ public final class Linearizable implements Expectation {
 
     /** Whether a read or a compare-and-set was answered. Without one, every history is linearizable. */
     public boolean hasAnsweredRead() {
-        return calls.values().stream().anyMatch(Call::hasObserved);
+        return calls.stream().anyMatch(Call::hasObserved);
     }
 
     @Override
@@ -98,12 +102,11 @@ public final class Linearizable implements Expectation {
             return undecided(endNanos, "no operations of clients were recorded");
         }
         boolean isUndecided = false;
-        for (String key : calls.keySet()) {
-            ImmutableList<Call> history = ImmutableList.copyOf(calls.get(key));
+        for (List<Call> history : callsByKey.values()) {
             HistorySearch.Result result = new HistorySearch().decide(history);
             isUndecided |= result == HistorySearch.Result.UNDECIDED;
             if (result == HistorySearch.Result.CONTRADICTORY) {
-                return failure(history);
+                return failure(ImmutableList.copyOf(history));
             }
         }
         if (unclearResult.isPresent()) {
@@ -113,8 +116,8 @@ public final class Linearizable implements Expectation {
             return undecided(endNanos, "undecided: too many operations overlap for the search")
                     .advising("Write each value only once and avoid compare-and-set, so that no search is needed");
         }
-        long answered = calls.values().stream().filter(Call::isFinished).count();
-        if (hasAnsweredRead() && calls.values().stream().noneMatch(Linearizable::showsStoredValue)) {
+        long answered = calls.stream().filter(Call::isFinished).count();
+        if (hasAnsweredRead() && calls.stream().noneMatch(Linearizable::showsStoredValue)) {
             return Verdict.of(
                             name,
                             true,

@@ -2,13 +2,13 @@ package dsim.check;
 
 import dsim.check.HistorySearch.Result;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.TreeMap;
 
 /**
  * Tests the history of one value without a search, in n log n steps: P. Gibbons, E. Korach, <i>Testing Shared Memories</i>, SIAM J.
@@ -59,7 +59,7 @@ final class Zones {
     private record Open(Call call, long overwritten) {}
 
     private final List<Cluster> clusters = new ArrayList<>();
-    private final Map<Optional<String>, Writes> writesByValue = new HashMap<>();
+    private final Map<Optional<String>, Writes> writesByValue;
     private final PriorityQueue<Open> open =
             new PriorityQueue<>(Comparator.comparingLong((Open each) -> each.call.end()));
 
@@ -69,13 +69,14 @@ final class Zones {
     private boolean isExact = true;
     private boolean hasUnwrittenValue;
 
-    private Zones() {
+    private Zones(int calls) {
+        writesByValue = new HashMap<>(calls);
         add(Optional.empty(), new Cluster(0, 0)); // at first, there is no value
     }
 
     /** Tests a history whose calls are in the order of their begins. */
     static Result of(List<Call> calls) {
-        Zones zones = new Zones();
+        Zones zones = new Zones(calls.size());
         calls.forEach(zones::begin);
         zones.endCallsBefore(Long.MAX_VALUE);
         if (zones.hasUnwrittenValue || zones.hasConflict()) {
@@ -127,16 +128,17 @@ final class Zones {
     /** Whether two clusters each have to come before the other. */
     private boolean hasConflict() {
         clusters.sort(Comparator.comparingLong(cluster -> cluster.firstEnd));
-        TreeMap<Long, Long> latestBeginByFirstEnd = new TreeMap<>();
-        long latestBegin = 0;
-        for (Cluster cluster : clusters) {
-            Map.Entry<Long, Long> before = latestBeginByFirstEnd.floorEntry(cluster.lastBegin - 1);
-            if (before != null && before.getValue() > cluster.firstEnd) {
+        long[] firstEnds = new long[clusters.size()];
+        long[] latestBegins = new long[clusters.size() + 1]; // at i, the latest begin in the first i clusters
+        for (int i = 0; i < firstEnds.length; i++) {
+            Cluster cluster = clusters.get(i);
+            int found =
+                    Arrays.binarySearch(firstEnds, 0, i, cluster.lastBegin); // negative, since no end is also a begin
+            if (latestBegins[-found - 1] > cluster.firstEnd) {
                 return true;
-            } else if (cluster.lastBegin > latestBegin) {
-                latestBegin = cluster.lastBegin;
-                latestBeginByFirstEnd.put(cluster.firstEnd, latestBegin);
             }
+            firstEnds[i] = cluster.firstEnd;
+            latestBegins[i + 1] = Math.max(latestBegins[i], cluster.lastBegin);
         }
         return false;
     }
