@@ -99,7 +99,8 @@ public final class Linearizable implements Expectation {
     @Override
     public Verdict verdict(long endNanos) {
         if (isEmpty()) {
-            return undecided(endNanos, "no operations of clients were recorded");
+            return Verdict.of(
+                    name, false, new Judged(0, "operation"), endNanos, "no operations of clients were recorded");
         }
         boolean isUndecided = false;
         for (List<Call> history : callsByKey.values()) {
@@ -177,7 +178,21 @@ public final class Linearizable implements Expectation {
                                 call.begin() < read.end() && call.written().equals(read.sought()));
     }
 
+    /** The verdict on a history that has operations, but cannot be decided. */
     private Verdict undecided(long atNanos, String explanation) {
-        return Verdict.of(name, false, new Judged(0, "operation"), atNanos, explanation);
+        return new Verdict(
+                name,
+                false,
+                0,
+                atNanos,
+                TraceEvent.noNode(),
+                explanation,
+                Optional.empty(),
+                ImmutableList.of(),
+                false,
+                Optional.of(new Judged(calls.size(), "operation")),
+                Optional.empty(),
+                ImmutableList.of(),
+                "");
     }
 }

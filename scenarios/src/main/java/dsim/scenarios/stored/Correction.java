@@ -30,6 +30,9 @@ public record Correction(String owner, Revision revision) {
             new Revision(8, "objects of Java programs may have other identity hashes", ImmutableSet.of());
 
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
+    private static final Revision QUIET_CALM =
+            new Revision(11, "a quiescent run is judged after its last fault", ImmutableSet.of("eventually"));
+
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
                     2,
@@ -57,8 +60,8 @@ public record Correction(String owner, Revision revision) {
             new Revision(
                     10,
                     "checks use evidence that they used to drop, and more histories are decided",
-                    ImmutableSet.of(
-                            "linearizable", "exactly-once", "same-order", "same-state", "agreement", "unique")));
+                    ImmutableSet.of("linearizable", "exactly-once", "same-order", "same-state", "agreement", "unique")),
+            QUIET_CALM);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -77,6 +80,8 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(TCP) || usesReno(scenario))
                 .filter(each -> !each.revision.equals(TCP_TIMEOUT) || hadOtherTimeout(scenario))
                 .filter(each -> !each.revision.equals(JAVA_HASHES) || hasJava(scenario))
+                .filter(each -> !each.revision.equals(QUIET_CALM)
+                        || scenario.stop().at().isEmpty())
                 .collect(ImmutableList.toImmutableList());
     }
 

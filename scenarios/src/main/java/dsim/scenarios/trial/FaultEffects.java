@@ -39,7 +39,7 @@ public record FaultEffects(boolean haveRandomFaultsMissed, boolean isStalled, Im
                         .collect(ImmutableList.toImmutableList()));
     }
 
-    /** A check can also be vacuous because dsim could not read its evidence. A storm is no excuse for that. */
+    /** A check can also be vacuous because dsim could not read or decide its evidence. A storm is no excuse for that. */
     private static boolean lacksOnlyProgress(RunResult result) {
         return result.outcome() == Status.VACUOUS
                 && result.verdicts().stream()

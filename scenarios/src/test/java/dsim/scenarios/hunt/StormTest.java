@@ -155,6 +155,17 @@ class StormTest {
         assertEquals(Status.VACUOUS, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
     }
 
+    @ParameterizedTest
+    @CsvSource({"pause: p1, PASS", "crash: all, FAIL"})
+    void judgesAQuiescentRunThatEndsWithAFault(String fault, Status expected) {
+        Scenario scenario = Scenario.parse(
+                "{stop: {when: quiescent}, nodes: {p: {run: bully, count: 3, params: {probe-every: never, elect-on-start: false}}},"
+                        + " workload: [{at: 1s, do: elect, node: p1}], faults: [{at: 9s, for: 1s, " + fault + "}],"
+                        + " expect: [{eventually: leader-agreed, within: 1s, after: calm}]}");
+
+        assertEquals(expected, ScenarioRun.evaluate(scenario).outcome());
+    }
+
     @Test
     void countsWhatHappenedInATypicalRun() {
         assertEquals(
