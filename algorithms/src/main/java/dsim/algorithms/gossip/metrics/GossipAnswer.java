@@ -25,9 +25,6 @@ final class GossipAnswer {
     /** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
     private static final int FEW_SAMPLES = 100;
 
-    /** A limit for the time of the test, which grows with the samples and the square of the number of different degrees. */
-    private static final int WORK_MAX = 2_000_000;
-
     private GossipAnswer() {}
 
     static String of(Function<String, Measurement> metric) {
@@ -99,17 +96,13 @@ final class GossipAnswer {
     }
 
     /** The discrete fit with its p-value, from the number of peers by degree. Empty if the degrees allow no fit. */
-    static String test(Measurement degrees, int samplesMax) {
+    static String test(Measurement degrees, int samples) {
         Tally tally = Tally.of(degrees.parts().entrySet().stream()
                 .flatMap(peers -> Collections.nCopies(peers.getValue().intValue(), peers.getKey()).stream())
                 .mapToInt(Integer::parseInt)
                 .toArray());
         if (tally.distinct() - tally.indexOf(1) < 2) {
             return "";
-        }
-        int samples = Math.min(samplesMax, WORK_MAX / tally.distinct() / tally.distinct());
-        if (samples < FEW_SAMPLES) {
-            return "For the p-value of so large an overlay, use 'export --format overlay' and 'measure powerlaw'.";
         }
         PowerLawFit fit = PowerLawFit.of(Scale.DISCRETE, tally);
         Bootstrap test = Bootstrap.of(tally, fit, samples, Seed.of(1));

@@ -2,13 +2,19 @@ package dsim.algorithms.gossip.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.gossip.protocol.Attachment.Rule;
+import dsim.check.Measurement;
 import dsim.random.Seed;
+import dsim.reports.stats.Bootstrap;
+import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Tally;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +27,19 @@ class HalfGraphTest {
 
     static IntStream sizes() {
         return IntStream.concat(IntStream.rangeClosed(2, 40), IntStream.of(99, 100, 257, 500));
+    }
+
+    @Test
+    void getsThePValueOfTheFullStudyDespiteManyDifferentDegrees() {
+        Tally degrees = Tally.of(
+                IntStream.concat(IntStream.range(1, 200), IntStream.of(100)).toArray());
+        Bootstrap test = PowerLawStudy.of(degrees, PowerLawStudy.Plan.discrete(100, Seed.of(1)))
+                .bootstrap()
+                .orElseThrow();
+
+        String answer = GossipAnswer.test(Measurement.of(200, 200, ImmutableMap.copyOf(antiregular(200))), 100);
+
+        assertTrue(answer.replace('\u00a0', ' ').contains(test.pText()), answer);
     }
 
     @ParameterizedTest
