@@ -1,5 +1,6 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Range;
 import com.google.common.primitives.Ints;
 import java.util.ArrayList;
@@ -7,12 +8,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Splits a printed list of neighbours, such as {@code [('127.0.0.1', 6001), ('127.0.0.1', 6002)]}, into a value for each. */
 final class NeighbourList {
 
     /** A host or a port, in a value such as {@code localhost/127.0.0.1:6001} or {@code ('127.0.0.1', 6001)}. */
     private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
+
+    /** A collection that Python prints with its type, such as {@code dict_keys([6001, 6002])}. */
+    private static final Pattern WRAPPED = Pattern.compile("^\\w+\\(([\\[{].*[\\]}])\\)$");
 
     private static final Pattern TUPLE = Pattern.compile("\\([^()\\[\\]]*\\)");
     private static final Pattern ITEM = Pattern.compile("[^,;|\\[\\]{}]+");
@@ -28,7 +33,8 @@ final class NeighbourList {
      * Returns the addresses in a value, or else its items. Text around an address, such as a degree, is ignored. A tuple stays one
      * item, because its numbers need not be nodes.
      */
-    static List<String> split(String value, Predicate<String> isHost) {
+    static List<String> split(String printed, Predicate<String> isHost) {
+        String value = WRAPPED.matcher(printed).replaceFirst("$1");
         List<String> words = words(value);
         List<String> addresses = addresses(words, isHost);
         if (!addresses.isEmpty()) {
@@ -51,16 +57,26 @@ final class NeighbourList {
         return mixesPortsWithOthers ? List.of(value) : items;
     }
 
-    /** Pairs each host with the next port. */
+    /** Pairs each host with the next port, unless every port comes before its host, or one host is followed only by ports. */
     private static List<String> addresses(List<String> words, Predicate<String> isHost) {
+        List<String> parts = words.stream()
+                .filter(word -> Ints.tryParse(word) == null ? isHost.test(word) : isPort(word))
+                .toList();
+        if (parts.size() % 2 == 0
+                && IntStream.range(0, parts.size()).allMatch(i -> isPort(parts.get(i)) == (i % 2 == 0))) {
+            return Lists.partition(parts, 2).stream()
+                    .map(pair -> pair.get(1) + ":" + pair.get(0))
+                    .toList();
+        }
+        boolean sharesHost = words.stream().skip(1).allMatch(NeighbourList::isPort);
         List<String> addresses = new ArrayList<>();
         String host = "";
-        for (String word : words) {
-            if (!host.isEmpty() && isPort(word)) {
-                addresses.add(host + ":" + word);
-                host = "";
-            } else if (Ints.tryParse(word) == null && isHost.test(word)) {
-                host = word;
+        for (String part : parts) {
+            if (!isPort(part)) {
+                host = part;
+            } else if (!host.isEmpty()) {
+                addresses.add(host + ":" + part);
+                host = sharesHost ? host : "";
             }
         }
         return addresses;

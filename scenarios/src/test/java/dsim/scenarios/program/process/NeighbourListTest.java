@@ -1,0 +1,25 @@
+package dsim.scenarios.program.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NeighbourListTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [{ip=a, port=6001}, {ip=b, port=6002}] | a:6001 b:6002
+        [{port=6001, ip=a}, {port=6002, ip=b}] | a:6001 b:6002
+        of 6000: a:6001, b:6002                | a:6001 b:6002
+        {a=[6001, 6002]}                       | a:6001 a:6002
+        a:6001 since Jan 1 2000                | a:6001
+        dict_keys([6001, 6002])                | 6001 6002
+        frozenset({6001, 6002})                | 6001 6002
+        """)
+    void findsEachNeighbour(String value, String neighbours) {
+        assertEquals(List.of(neighbours.split(" ")), NeighbourList.split(value, Set.of("a", "b")::contains));
+    }
+}
