@@ -42,7 +42,7 @@ final class SkewedMean {
 
     /**
      * The quantiles of the t statistic among resamples of the standard scores (B. Efron, R. J. Tibshirani, <i>An Introduction to the
-     * Bootstrap</i>, 1993, chapter 12).
+     * Bootstrap</i>, 1993).
      */
     private static Interval bootstrapT(double[] scores, double level) {
         int n = scores.length;
@@ -64,7 +64,10 @@ final class SkewedMean {
         return new Interval(t[rank - 1], t[RESAMPLES - rank]);
     }
 
-    /** The quantiles of the t statistic with Willink's correction for skewness (A. M. Law, <i>Simulation Modeling and Analysis</i>). */
+    /**
+     * The quantiles of the t statistic with the correction for skewness by R. Willink (2005). The formula is the same as in {@code
+     * ci_willink} of <a href="https://github.com/nunofachada/simoututils">SimOutUtils</a>.
+     */
     private static Interval willink(double skewness, int n, double level) {
         double a = skewness / (6 * StrictMath.sqrt(n));
         DoubleUnaryOperator corrected = t -> (StrictMath.cbrt(1 + 6 * a * (t - a)) - 1) / (2 * a);
