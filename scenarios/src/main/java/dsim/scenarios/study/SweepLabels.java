@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 /** Names the varied values and the metrics of a sweep in words, for axes and columns. JSON and CSV keep the keys. */
 final class SweepLabels {
 
+    private static final String NODES = "number of nodes";
     private static final Pattern OF_GROUP = Pattern.compile("nodes\\.([^.]+)\\.(.+)");
 
     private final boolean hasOneGroup;
@@ -28,11 +29,24 @@ final class SweepLabels {
             return path.equals("stop.at") ? "length of the run" : path.replace('.', ' ');
         }
         String words = switch (setting.group(2)) {
-            case "count" -> "number of nodes";
+            case "count" -> NODES;
             case "run" -> "algorithm";
             default -> setting.group(2).replaceFirst("^params\\.", "").replace('.', ' ');
         };
         return hasOneGroup ? words : words + " in " + setting.group(1);
+    }
+
+    /** The values of a point within a sentence, such as "4 nodes and network loss 1%". */
+    String phrase(Map<String, String> byPath) {
+        return byPath.entrySet().stream()
+                .map(value -> phrase(path(value.getKey()), value.getValue()))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static String phrase(String label, String value) {
+        return label.startsWith(NODES)
+                ? value + (value.equals("1") ? " node" : " nodes") + label.substring(NODES.length())
+                : label + " " + value;
     }
 
     /** Such as "number of nodes = 4, network loss = 1%". */

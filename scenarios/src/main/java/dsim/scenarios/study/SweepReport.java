@@ -273,21 +273,26 @@ public final class SweepReport {
     private String trend(String metric) {
         Point first = points.get(0);
         Point last = points.get(points.size() - 1);
+        String subject = "The mean of " + SweepLabels.metric(metric);
         return points.size() == 1
-                ? "The mean of " + metric + " is " + mean(metric, first) + "."
-                : "The mean of " + metric + " goes from " + mean(metric, first) + " at "
-                        + first.point().label() + " to " + mean(metric, last) + " at "
-                        + last.point().label() + ".";
+                ? subject + " is " + mean(metric, first) + "."
+                : subject + " goes from " + mean(metric, first) + " with "
+                        + labels.phrase(first.point().values()) + " to " + mean(metric, last) + " with "
+                        + labels.phrase(last.point().values()) + ".";
     }
 
     private String mean(String metric, Point point) {
         double[] values = point.values().get(metric);
         return values == null
                 ? "unknown"
-                : (Numbers.significant(Summary.of(values).mean(), 4) + " " + unit(metric)).strip()
+                : (rounded(Summary.of(values).mean()) + " " + unit(metric)).strip()
                         + (values.length < point.runs().size()
                                 ? " (" + values.length + " of " + point.runs().size() + " runs)"
                                 : "");
+    }
+
+    private static String rounded(double mean) {
+        return Math.abs(mean) >= 1000 ? Numbers.grouped(mean, 0) : Numbers.significant(mean, 4);
     }
 
     private String title() {
@@ -396,7 +401,7 @@ public final class SweepReport {
         Point base = points.get(0);
         Table.Columns<Point> table = tableOfPoints(
                         "differences",
-                        "Difference from " + labels.values(base.point().values()) + ", with the same seeds",
+                        "Difference from " + labels.phrase(base.point().values()) + ", with the same seeds",
                         points.subList(1, points.size()))
                 .leading(paths().size())
                 .numbers(

@@ -332,6 +332,20 @@ class SweepCommandTest {
     }
 
     @Test
+    void keepsMeansNumericInJsonWhereSeedsAreTooFew() {
+        JsonNode mean =
+                JSON.readTree(shell.run("sweep", "own.yaml", "--json").out()).at("/points/0/election.messages");
+
+        assertTrue(mean.get("mean").isNumber(), mean.toString());
+        assertTrue(mean.get("low").isNull(), mean.toString());
+    }
+
+    @Test
+    void namesThePointsOfItsAnswerInWords() {
+        sweep("--brief").assertSays(1, "with network loss 0% and 3 nodes");
+    }
+
+    @Test
     void isHeadedByItsQuestionOnlyIfThatStillApplies() {
         assertTrue(shell.run("sweep", "own.yaml", "--brief").out().contains("Does it settle?"));
         assertFalse(sweep("--brief").out().contains("Does it settle?"));
