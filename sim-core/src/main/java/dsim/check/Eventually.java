@@ -110,6 +110,7 @@ public final class Eventually implements Expectation {
     private void beginCalm(long timeNanos) {
         if (!hasBegun && timeNanos > fromNanos) {
             hasBegun = true;
+            nowNanos = Math.max(nowNanos, fromNanos); // the calm may begin without an event
             triggered(fromNanos);
         }
     }

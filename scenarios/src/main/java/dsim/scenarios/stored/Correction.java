@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.algorithm.Revision;
 import dsim.codec.Transport;
+import dsim.fault.FaultKind;
 import dsim.network.TcpModel;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -31,7 +32,7 @@ public record Correction(String owner, Revision revision) {
 
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final Revision QUIET_CALM =
-            new Revision(11, "a quiescent run is judged after its last fault", ImmutableSet.of("eventually"));
+            new Revision(11, "a calm without events is judged too", ImmutableSet.of("eventually"));
 
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -80,8 +81,7 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(TCP) || usesReno(scenario))
                 .filter(each -> !each.revision.equals(TCP_TIMEOUT) || hadOtherTimeout(scenario))
                 .filter(each -> !each.revision.equals(JAVA_HASHES) || hasJava(scenario))
-                .filter(each -> !each.revision.equals(QUIET_CALM)
-                        || scenario.stop().at().isEmpty())
+                .filter(each -> !each.revision.equals(QUIET_CALM) || mayHaveQuietCalm(scenario))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -91,6 +91,13 @@ public record Correction(String owner, Revision revision) {
 
     private static boolean hadOtherTimeout(Scenario scenario) {
         return scenario.network().tcpTimeout().isEmpty() && !scenario.hasPrograms() && hasStreams(scenario);
+    }
+
+    /** A cut that was healed early ends without an event. */
+    private static boolean mayHaveQuietCalm(Scenario scenario) {
+        return scenario.stop().at().isEmpty()
+                || scenario.faults().entries().stream()
+                        .anyMatch(entry -> entry.fault().kind() == FaultKind.HEAL);
     }
 
     private static boolean hasJava(Scenario scenario) {

@@ -167,6 +167,15 @@ class StormTest {
     }
 
     @Test
+    void beginsTheCalmWhenNoDatagramIsHeldBack() {
+        Scenario scenario = Scenario.parse(BULLY + "faults: [{at: 1s, for: 5s, reorder: {between: [p, p], by: 123ms}}],"
+                + " expect: [{eventually: leader-agreed, within: 1s, after: calm}]}");
+
+        assertEquals(Duration.ofMillis(6123), scenario.faults().end());
+        assertEquals(Status.PASS, ScenarioRun.evaluate(scenario).outcome());
+    }
+
+    @Test
     void countsWhatHappenedInATypicalRun() {
         assertEquals(
                 new Activity.Typical(2, OptionalLong.of(2), OptionalLong.empty()),
