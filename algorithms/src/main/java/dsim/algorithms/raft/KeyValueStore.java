@@ -19,7 +19,7 @@ import java.util.Set;
  */
 final class KeyValueStore {
 
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+    private static final String LIVE_HOST = "127.0.0.1";
 
     private final Context<?, ?> context;
     private final Map<String, String> values = new HashMap<>();
@@ -60,7 +60,7 @@ final class KeyValueStore {
     /** The nodes of a live run share their host, and differ only in the ports that the operating system has chosen. */
     private String nodeName() {
         Address self = context.self();
-        return self.port() >= FIRST_EPHEMERAL_PORT ? self.toString() : self.host();
+        return self.host().equals(LIVE_HOST) ? self.toString() : self.host();
     }
 
     private static String escaped(String key) {

@@ -15,11 +15,12 @@ class KeyValueStoreTest {
 
     @Test
     void tellsTheRequestsOfLiveNodesOnOneHostApart() {
-        assertNotEquals(firstRead(Address.of("127.0.0.1", 40_001)), firstRead(Address.of("127.0.0.1", 40_002)));
+        assertNotEquals(firstRead(Address.of("127.0.0.1", 10_001)), firstRead(Address.of("127.0.0.1", 10_002)));
     }
 
     @Test
     void keepsTheCommandsOfStoredRuns() {
         assertEquals("get n1#1 a", firstRead(Address.of("n1", 1)));
+        assertEquals("get n1#1 a", firstRead(Address.of("n1", 50_000)));
     }
 }
