@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
@@ -23,6 +24,9 @@ import java.util.function.Predicate;
 
 /** Sends the workload of a scenario to live nodes, and crashes, restarts and pauses them by the same rules as the simulator. */
 final class PlanRunner {
+
+    /** The faults that a live run can inject. {@link UnsupportedFaults} refuses all other kinds before the run. */
+    static final ImmutableSet<FaultKind> KINDS = ImmutableSet.of(FaultKind.CRASH, FaultKind.RESTART, FaultKind.PAUSE);
 
     private final HostControl<Input.Planned> host;
     private final LiveJudge judge;
@@ -68,22 +72,26 @@ final class PlanRunner {
 
     private void begin(int position, FaultSchedule.Entry entry) {
         announce(Act.FAULT, position);
-        if (entry.fault() instanceof Fault.Crash crash) {
-            List<Address> nodes = select(entry, crash.nodes(), host::isUp);
-            carryOut(Act.CRASH, position, nodes);
-            targets.onCrash(nodes);
-            held.values().removeAll(nodes);
-            held.putAll(position, nodes);
-        } else if (entry.fault() instanceof Fault.Restart restart) {
-            List<Address> nodes = select(entry, restart.nodes(), host::isCrashed);
-            carryOut(restart.keepsState() ? Act.RESTART : Act.RESTART_WITHOUT_STATE, position, nodes);
-            held.values().removeAll(nodes);
-        } else if (entry.fault() instanceof Fault.Pause pause) {
-            List<Address> nodes = select(entry, pause.nodes(), host::isUp);
-            carryOut(Act.PAUSE, position, nodes);
-            held.putAll(position, nodes);
-        } else {
-            throw new IllegalArgumentException("a live run cannot inject this fault: " + entry.text());
+        switch (entry.fault().kind()) {
+            case CRASH -> {
+                List<Address> nodes = select(entry, host::isUp);
+                carryOut(Act.CRASH, position, nodes);
+                targets.onCrash(nodes);
+                held.values().removeAll(nodes);
+                held.putAll(position, nodes);
+            }
+            case RESTART -> {
+                List<Address> nodes = select(entry, host::isCrashed);
+                boolean keepsState = ((Fault.Restart) entry.fault()).keepsState();
+                carryOut(keepsState ? Act.RESTART : Act.RESTART_WITHOUT_STATE, position, nodes);
+                held.values().removeAll(nodes);
+            }
+            case PAUSE -> {
+                List<Address> nodes = select(entry, host::isUp);
+                carryOut(Act.PAUSE, position, nodes);
+                held.putAll(position, nodes);
+            }
+            default -> throw new IllegalArgumentException("a live run cannot inject this fault: " + entry.text());
         }
     }
 
@@ -96,7 +104,8 @@ final class PlanRunner {
         announce(Act.FAULT_END, position);
     }
 
-    private List<Address> select(FaultSchedule.Entry entry, Target target, Predicate<String> isEligible) {
+    private List<Address> select(FaultSchedule.Entry entry, Predicate<String> isEligible) {
+        Target target = ((Fault.OfNodes) entry.fault()).nodes();
         return targets.nodes(target, entry, Optional.empty()).stream()
                 .filter(node -> isEligible.test(node.host()))
                 .toList();

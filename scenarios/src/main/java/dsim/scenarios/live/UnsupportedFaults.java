@@ -10,13 +10,12 @@ import dsim.scenarios.model.Chaos;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
+import dsim.scenarios.yaml.Tree;
 import java.util.Comparator;
 
 /** Finds the faults of a scenario that a live run cannot inject. */
 public final class UnsupportedFaults {
 
-    private static final ImmutableSet<FaultKind> SUPPORTED =
-            ImmutableSet.of(FaultKind.CRASH, FaultKind.RESTART, FaultKind.PAUSE);
     private static final ImmutableSet<Chaos.Kind> SUPPORTED_CHAOS = ImmutableSet.of(Chaos.Kind.CRASH, Chaos.Kind.PAUSE);
 
     private UnsupportedFaults() {}
@@ -27,30 +26,34 @@ public final class UnsupportedFaults {
         ImmutableList<FaultSchedule.Entry> faults = reading.orThrow().faults().entries();
         for (int i = 0; i < faults.size(); i++) {
             FaultKind kind = faults.get(i).fault().kind();
-            if (!SUPPORTED.contains(kind)) {
+            if (!PlanRunner.KINDS.contains(kind)) {
                 problems.add(at(
-                        reading,
-                        "faults[" + i + "]",
+                        placeOfFault(reading, i),
                         "can crash, restart and pause nodes, but cannot inject '" + kind + "'. Remove this fault"));
             } else if (faults.get(i).when().isPresent()) {
                 problems.add(
-                        at(reading, "faults[" + i + "]", "injects faults only at fixed times. Replace 'when' by 'at'"));
+                        at(placeOfFault(reading, i), "injects faults only at fixed times. Replace 'when' by 'at'"));
             }
         }
         if (reading.orThrow()
                 .chaos()
                 .filter(chaos -> !SUPPORTED_CHAOS.containsAll(chaos.kinds()))
                 .isPresent()) {
-            problems.add(at(reading, "chaos", "cannot inject all these random faults. Write 'kinds: [crash, pause]'"));
+            Tree chaos = reading.draft().orElseThrow().get("chaos").orElseThrow();
+            problems.add(at(chaos.place(), "cannot inject all these random faults. Write 'kinds: [crash, pause]'"));
         }
         return problems.build();
     }
 
-    /** The place of an error is the first value below a path that the user has written. */
-    private static Diagnostic at(ParseResult reading, String path, String limit) {
-        SourceRange place = Maps.filterKeys(reading.sources(), key -> key.startsWith(path)).values().stream()
+    /** The first value of a fault that the user has written. */
+    private static SourceRange placeOfFault(ParseResult reading, int position) {
+        String path = "faults[" + position + "]";
+        return Maps.filterKeys(reading.sources(), key -> key.startsWith(path)).values().stream()
                 .min(Comparator.comparing(range -> range.origin().kind() == Source.Kind.DEFAULT))
                 .orElseThrow();
+    }
+
+    private static Diagnostic at(SourceRange place, String limit) {
         return new Diagnostic(place, "a live run " + limit + ", or simulate the scenario with 'dsim run'.");
     }
 }

@@ -197,8 +197,9 @@ class AsPlannedIT {
         assertEquals(offsets, Collections.frequency(kinds, TraceEvent.Kind.CLOCK));
     }
 
-    @Test
-    void namesTheLinesOfOtherFaults() {
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{faults: 2}", "{storm: true}"})
+    void namesTheLinesOfOtherFaults(String chaos) {
         ParseResult reading = LiveRuns.read("""
             stop: {at: 60s}
             nodes: {p: {run: bully, count: 3}}
@@ -206,8 +207,8 @@ class AsPlannedIT {
               - {at: 1s, crash: p1}
               - {at: 2s, partition: {of: p, into: 2}}
               - {when: has-leader, crash: leader}
-            chaos: {faults: 2}
-            """);
+            chaos: %s
+            """.formatted(chaos));
 
         assertEquals(
                 List.of(5, 6, 7),
