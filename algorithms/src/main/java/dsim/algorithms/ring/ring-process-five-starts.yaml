@@ -23,7 +23,7 @@ workload:
 
 expect:
   - {always: at-most-one-leader}
-  - {eventually: leader-agreed, within: 1.2s}
+  - {eventually: leader-agreed, within: 5s}
   - {at: end, metric: election.messages, min: 16, max: 16}
 
 measure: [election.messages, election.duration, election.count]

@@ -32,7 +32,11 @@ final class DroppedPlan {
     /** The simulated runs; empty if the nodes talk to other programs. */
     private final Supplier<Optional<RunResult>> withPlan;
 
+    /** This simulation ends when the live run has ended. */
     private final Supplier<Optional<RunResult>> withoutPlan;
+
+    /** This simulation runs to the end of the scenario. */
+    private final Supplier<Optional<RunResult>> wholeWithoutPlan;
 
     private DroppedPlan(RunResult live, boolean hasRoles, Supplier<Optional<Scenario>> simulated) {
         this.live = live;
@@ -40,15 +44,14 @@ final class DroppedPlan {
         this.withPlan = Suppliers.memoize(() -> simulated.get().map(ScenarioRun::evaluate));
         this.withoutPlan = Suppliers.memoize(() -> simulated
                 .get()
-                .map(scenario -> stripped(scenario, live.virtualNanos()))
+                .map(scenario -> stripped(scenario).until(Duration.ofNanos(live.virtualNanos())))
                 .map(ScenarioRun::evaluate));
+        this.wholeWithoutPlan = Suppliers.memoize(
+                () -> simulated.get().map(DroppedPlan::stripped).map(ScenarioRun::evaluate));
     }
 
-    private static Scenario stripped(Scenario scenario, long nanos) {
-        return scenario.withDrawnFaults()
-                .withFaults(FaultSchedule.none())
-                .withWorkload(ImmutableList.of())
-                .until(Duration.ofNanos(nanos));
+    private static Scenario stripped(Scenario scenario) {
+        return scenario.withDrawnFaults().withFaults(FaultSchedule.none()).withWorkload(ImmutableList.of());
     }
 
     /** The result, in which the checks that need the plan count as not tested and do not keep the run from passing. */
@@ -84,20 +87,27 @@ final class DroppedPlan {
 
     private boolean needsPlan(int check) {
         if (check >= live.scenario().claims().size()) {
-            return false;
-        } // an actor has thrown an exception
+            return false; // an actor has thrown an exception
+        }
         Verdict verdict = live.verdicts().get(check);
+        Predicate<RunResult> isTested = run -> !run.verdicts().get(check).isVacuous();
+        Predicate<RunResult> passes =
+                isTested.and(run -> run.verdicts().get(check).holds());
         if (!verdict.holds()) {
             ExpectationSpec claim = live.scenario().claims().get(check);
             boolean isViolation = claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History;
-            return !isViolation
-                    && onlyWithPlan(run -> run.verdicts().get(check).holds()
-                            && !run.verdicts().get(check).isVacuous());
+            return !isViolation && onlyWithPlan(passes);
         }
-        Predicate<RunResult> isTested = run -> !run.verdicts().get(check).isVacuous();
         return UntestedChecks.isUnknownMetric(live, check)
                 || (UntestedChecks.hasSeenNothing(verdict)
-                        && (!live.roles().isEmpty() || onlyWithPlan(isTested) || needsPlanForRole()));
+                        && (!live.roles().isEmpty() || onlyWithPlan(isTested) || needsPlanForRole()))
+                || neverWithoutPlan(passes);
+    }
+
+    /** Whether something happens with the plan, while without the plan even a longer live run would wait for it in vain. */
+    private boolean neverWithoutPlan(Predicate<RunResult> happens) {
+        return withPlan.get().filter(happens).isPresent()
+                && wholeWithoutPlan.get().filter(happens).isEmpty();
     }
 
     /** Whether something happens with the plan, but not without it. If that cannot be simulated, a workload may be the reason. */

@@ -32,6 +32,15 @@ class DroppedPlanIT {
             """.formatted(messages)));
     }
 
+    @Test
+    void doesNotAskForALongerRunIfOnlyTheRequestCouldMeetTheDeadline() throws EndpointException {
+        assertEquals(Status.PASS, outcome("""
+            nodes: {p: {run: ring, count: 3, params: {initial-leader: none, elect-on-start: false}}}
+            workload: [{at: 1s, do: elect, node: p1}]
+            expect: [{eventually: leader-agreed, within: 9s}]
+            """));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{always: at-most-one-leader}", ""})
     void isVacuousIfTheDaemonRefusesEveryMember(String checks) throws EndpointException {
