@@ -7,21 +7,16 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
@@ -38,7 +33,8 @@ class LabsPageIT {
 
     private static final Pattern IN_TERMINAL = Pattern.compile("dsim (.*?) +# (terminal \\d)");
     private static final Pattern CTRL_C = Pattern.compile("# press Ctrl-C in (terminal \\d)");
-    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|--port )\\d{4,5}");
+    private static final Pattern OWN_PORT = Pattern.compile("(?<=--listen 127\\.0\\.0\\.1:|--port )\\d{4,5}");
+    private static final Pattern SERVER_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d{4,5}");
 
     /** Ports, and times that were measured to the millisecond or better. */
     private static final Pattern VARYING =
@@ -46,6 +42,14 @@ class LabsPageIT {
 
     private final Map<String, Running> terminals = new LinkedHashMap<>();
     private final StringBuilder printed = new StringBuilder();
+
+    /** The servers by the ports that the page gives them. They really listen at ports that the operating system has chosen. */
+    private final Map<String, Running> servers = new HashMap<>();
+
+    /** The page's files by name. A file is written when a command needs it, because only then are the ports in it known. */
+    private final Map<String, String> files = new HashMap<>();
+
+    private String lastCommand = "";
 
     @TempDir
     private Path directory;
@@ -65,44 +69,40 @@ class LabsPageIT {
     @ParameterizedTest
     @MethodSource("labs")
     void printsWhatThePageShows(String lab) throws IOException {
-        Page page = new Page(PAGE, withFreePorts(lab));
+        Page page = new Page(PAGE, lab);
         for (Page.Block block : page.blocks()) {
             Matcher file = DocsTest.FILE.matcher(block.text());
             if (block.language().equals("sh")) {
-                block.text().lines().forEach(line -> type(line));
+                for (String line : block.text().lines().toList()) {
+                    type(line);
+                }
             } else if (block.language().equals("output")) {
-                block.text()
-                        .lines()
-                        .map(LabsPageIT::masked)
-                        .filter(line -> !line.equals("..."))
-                        .forEach(this::await);
+                for (String line : block.text().lines().map(LabsPageIT::masked).toList()) {
+                    if (!line.equals("...")) {
+                        await(line);
+                    }
+                }
             } else if (file.matches()) {
-                Files.writeString(directory.resolve(file.group(1)), block.text());
+                files.put(file.group(1), block.text());
             }
         }
     }
 
-    /** A page names a port before its server starts. Meanwhile, another test could get any port of the range that port 0 draws from. */
-    private static String withFreePorts(String lab) {
-        Iterator<Integer> unused =
-                IntStream.range(20_000, 30_000).filter(LabsPageIT::isFree).iterator();
-        Map<String, String> free = new HashMap<>();
-        return PORT.matcher(lab)
-                .replaceAll(port ->
-                        free.computeIfAbsent(port.group(), any -> unused.next().toString()));
+    private String withRealPorts(String text) {
+        return SERVER_PORT
+                .matcher(OWN_PORT.matcher(text).replaceAll("0"))
+                .replaceAll(port -> Integer.toString(
+                        Objects.requireNonNull(servers.get(port.group()), text).port()));
     }
 
-    private static boolean isFree(int port) {
-        try {
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-            new DatagramSocket(port, InetAddress.getLoopbackAddress()).close();
-            return true;
-        } catch (IOException e) {
-            return false;
+    private void type(String written) throws IOException {
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            if (written.contains(file.getKey())) {
+                Files.writeString(directory.resolve(file.getKey()), withRealPorts(file.getValue()));
+            }
         }
-    }
-
-    private void type(String line) {
+        lastCommand = written;
+        String line = withRealPorts(written);
         Matcher start = IN_TERMINAL.matcher(line);
         Matcher stop = CTRL_C.matcher(line);
         Shell shell = Shell.in(directory);
@@ -110,6 +110,7 @@ class LabsPageIT {
             Running command = shell.start(DocsTest.words(start.group(1) + " --brief"));
             assertNull(terminals.put(start.group(2), command), "the terminal is busy: " + line);
             command.prints("LIVE ");
+            OWN_PORT.matcher(written).results().forEach(port -> servers.put(port.group(), command));
         } else {
             Shell.Said said = stop.matches()
                     ? Objects.requireNonNull(terminals.remove(stop.group(1))).stop()
@@ -119,13 +120,17 @@ class LabsPageIT {
         }
     }
 
-    private void await(String line) {
+    /** A measurement is repeated, because it is a snapshot: one seed may still list a peer that the other seed has just removed. */
+    private void await(String line) throws IOException {
         long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (!masked(output()).contains(line)) {
             assertTrue(
                     !terminals.isEmpty() && System.nanoTime() < deadline,
                     () -> "'" + line + "' is missing in:\n" + output());
             Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(200));
+            if (lastCommand.startsWith("dsim measure ")) {
+                type(lastCommand);
+            }
         }
     }
 
