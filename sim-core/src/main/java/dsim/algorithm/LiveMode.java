@@ -138,11 +138,6 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.port.applyAsInt(config);
     }
 
-    /** See {@link Builder#listeningAtOneOf}. */
-    public ImmutableList<Address> listenAddresses(C config) {
-        return parts.listenAddresses.apply(config);
-    }
-
     /** The parameters that have another default in this command, with their values as they are written. */
     public ImmutableMap<String, String> defaults() {
         return parts.defaults.buildOrThrow();
@@ -216,7 +211,6 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         private Class<O> options;
         private BiFunction<O, ZonedDateTime, String> scenario;
         private ToIntFunction<C> port = config -> 0;
-        private Function<C, ImmutableList<Address>> listenAddresses = config -> ImmutableList.of();
         private Function<LiveRequest<C, O>, LiveObserver> observer = request -> event -> {};
 
         private Optional<BiFunction<O, Path, Storage<M>>> storage = Optional.empty();
@@ -263,12 +257,6 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         /** The port where the first node of the main group listens unless the user names one; any free port by default. */
         public Builder<C, M, O> port(ToIntFunction<C> byConfig) {
             port = byConfig;
-            return this;
-        }
-
-        /** Lists the addresses of a group's members. Unless the user names an address, the node listens at the first free one. */
-        public Builder<C, M, O> listeningAtOneOf(Function<C, ImmutableList<Address>> members) {
-            listenAddresses = members;
             return this;
         }
 

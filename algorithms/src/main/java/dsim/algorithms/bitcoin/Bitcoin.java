@@ -96,7 +96,9 @@ public final class Bitcoin implements AlgorithmProvider {
                                         "tampered-block",
                                         "writes the tampered block in hexadecimal digits")
                                 .observer(request -> new FetchReport(
-                                        request.options(), request.config().network()))
+                                        request.options(),
+                                        request.config().network(),
+                                        request.config().peers().size()))
                                 .offline(FileReport::of))
                 .build();
     }

@@ -85,12 +85,11 @@ public final class Clocks implements AlgorithmProvider {
                 .live(
                         "berkeley-node",
                         "Runs a node of a group that elects its master",
-                        mode -> mode.listeningAtOneOf(config -> config.members().orElse(ImmutableList.of()))
-                                .observer(request -> new LiveClock(
-                                                request.config().members().map(all -> "no round with another node"),
-                                                true,
-                                                Optional.empty())
-                                        .among(request.config().members().orElse(ImmutableList.of()))))
+                        mode -> mode.observer(request -> new LiveClock(
+                                        request.config().members().map(all -> "no round with another node"),
+                                        true,
+                                        Optional.empty())
+                                .memberOf(request.config().members().orElse(ImmutableList.of()))))
                 .build();
     }
 

@@ -5,8 +5,10 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Trials;
+import dsim.algorithm.advice.Invocation;
 import dsim.check.Measurement;
 import dsim.check.Verdict;
+import dsim.document.Command;
 import dsim.live.EndpointException;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
@@ -26,24 +28,39 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import picocli.CommandLine;
 
 /** Executes the trials of a study on several threads, until Ctrl-C. */
-final class StudyTrials implements Trials {
+final class StudyTrials implements Trials, Invocation {
 
     private static final String FILE = "trial.yaml";
 
     private final Console console;
+    private final CommandLine.ParseResult parsed;
     private final int threads;
     private final Interruption interruption;
     private final ScenarioReader reader;
     private int wanted;
     private int done;
 
-    StudyTrials(Console console, int threads, Interruption interruption) {
+    StudyTrials(Console console, CommandLine.ParseResult parsed, int threads, Interruption interruption) {
         this.console = console;
+        this.parsed = parsed;
         this.threads = threads;
         this.interruption = interruption;
         this.reader = new ScenarioReader(console.algorithms());
+    }
+
+    @Override
+    public String argument(String option) {
+        return parsed.hasMatchedOption(option)
+                ? parsed.matchedOption(option).stringValues().get(0)
+                : "";
+    }
+
+    @Override
+    public Command command(String... arguments) {
+        return console.call().with(arguments);
     }
 
     /** The progress, such as {@code 7 of 40 trials}. */

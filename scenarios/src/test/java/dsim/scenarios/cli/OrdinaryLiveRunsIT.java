@@ -1,5 +1,7 @@
 package dsim.scenarios.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,6 +9,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +43,45 @@ class OrdinaryLiveRunsIT {
             run("live chord-remove " + address(node) + " k1").assertSays(0);
 
             node.stop().assertSays(0);
+        }
+    }
+
+    @Test
+    void suggestsTheListedAddressToANodeAtARandomPort() throws IOException {
+        try (Running listed = start("live gossip-seed --port 0")) {
+            String address = "127.0.0.1:" + listed.port();
+            Files.writeString(directory.resolve("class.txt"), address);
+            for (String command : List.of("live gossip-seed --seeds class.txt", "live berkeley-node " + address)) {
+                try (Running node = start(command)) {
+                    node.prints("dsim " + command, " --listen " + address, "LIVE ");
+                }
+            }
+        }
+    }
+
+    @Test
+    void suggestsPeersWithDegreesForTheUsersFile() throws IOException {
+        try (Running seed = start("live gossip-seed --port 0")) {
+            Files.writeString(directory.resolve("class.txt"), "127.0.0.1:" + seed.port());
+            try (Running peers = start("live gossip-peer --seeds class.txt --count 2")) {
+                peers.prints("peer1 has joined", "peer2 has joined");
+                for (String options : List.of("--live class.txt", "--live --seeds class.txt")) {
+                    run("measure alpha " + options)
+                            .assertSays(4, "dsim live gossip-peer --seeds class.txt --dialect degrees");
+                }
+            }
+        }
+    }
+
+    @Test
+    void saysOnceThatAChainIsTooShort() {
+        try (Running node = start("serve bitcoin --port 0 --network regtest")) {
+            Shell.Said said =
+                    run("live bitcoin 127.0.0.1:" + node.port() + " --network regtest --su-id 1234567 --brief");
+
+            said.assertSays(4, "--extend");
+            String all = said.out() + said.err();
+            assertEquals(1, Pattern.compile("too-short").matcher(all).results().count(), all);
         }
     }
 

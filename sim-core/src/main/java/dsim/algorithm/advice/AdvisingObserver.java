@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.LiveObserver;
+import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -23,6 +24,16 @@ public interface AdvisingObserver extends LiveObserver {
     /** The peers that the nodes know by now. If present, the run reports which of them it has reached, and whether anybody reached it. */
     default Optional<Peers> peers() {
         return Optional.empty();
+    }
+
+    /** The addresses at which the other nodes look for the members of the group. The node should listen at one of them. */
+    default ImmutableList<Address> listedAddresses() {
+        return ImmutableList.of();
+    }
+
+    /** Whether the {@link #failure} already describes the latest event, so that the event needs no sentence of its own. */
+    default boolean isToldByFailure(TraceEvent event) {
+        return false;
     }
 
     /** Complete sentences on what seems wrong by now. Each is printed when it appears, and again in the answer if it still applies. */

@@ -9,6 +9,7 @@ import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.OutPoint;
 import dsim.algorithms.bitcoin.chain.TxIn;
+import dsim.algorithms.bitcoin.client.ClientObservation.AllPeersFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.Connected;
 import dsim.algorithms.bitcoin.client.ClientObservation.Done;
 import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
@@ -50,6 +51,7 @@ public final class FetchReport implements AdvisingObserver {
 
     private final BlockOptions options;
     private final BitcoinNetwork network;
+    private final int peerCount;
     private final List<PeerFailed> failures = new ArrayList<>();
     private final Map<Address, String> userAgents = new LinkedHashMap<>();
     private final Table.Builder reactions = Table.titled(
@@ -68,7 +70,8 @@ public final class FetchReport implements AdvisingObserver {
     private boolean isReferred;
     private boolean isDone;
 
-    public FetchReport(BlockOptions options, BitcoinNetwork network) {
+    public FetchReport(BlockOptions options, BitcoinNetwork network, int peerCount) {
+        this.peerCount = peerCount;
         this.options = options;
         this.network = network;
         this.evidence = newEvidence();
@@ -158,6 +161,13 @@ public final class FetchReport implements AdvisingObserver {
                                 "no peer delivered the block" + (isDone ? "" : " in time")
                                         + (failures.isEmpty() ? "" : ": "),
                                 networkHint())));
+    }
+
+    /** The report follows at once when the last peer has failed. */
+    @Override
+    public boolean isToldByFailure(TraceEvent event) {
+        return event.subject() instanceof AllPeersFailed
+                || (event.subject() instanceof PeerFailed && failures.size() == peerCount);
     }
 
     /**

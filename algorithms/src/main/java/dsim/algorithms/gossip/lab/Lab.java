@@ -30,7 +30,8 @@ public final class Lab {
                         "gossip-seed",
                         "runs a seed of a gossip network, also for published programs",
                         mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}")
-                                .listeningAtOneOf(config -> config.seeds().orElse(ImmutableList.of())))
+                                .observer(request ->
+                                        new LiveSeed(request.config().seeds().orElse(ImmutableList.of()))))
                 .build();
     }
 

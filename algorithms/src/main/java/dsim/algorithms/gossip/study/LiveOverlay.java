@@ -5,10 +5,12 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Trials;
+import dsim.algorithm.advice.Invocation;
 import dsim.algorithms.gossip.lab.Census;
 import dsim.algorithms.gossip.lab.Census.Answer.Listed;
 import dsim.algorithms.gossip.lab.Census.Answer.Missing;
 import dsim.document.Answer;
+import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -58,7 +60,8 @@ final class LiveOverlay implements LiveObserver {
         String list = seeds.stream().map(seed -> "'" + seed + "'").collect(Collectors.joining(", ", "[", "]"));
         trials.runLive(
                 "stop: {at: 1min}\nnodes: {census: {run: gossip-lab-census, params: {seeds: " + list + "}}}", overlay);
-        return overlay.document(samples);
+        Document report = overlay.document(samples);
+        return trials instanceof Invocation call ? report.withNext(overlay.remedies(call)) : report;
     }
 
     @Override
@@ -114,15 +117,25 @@ final class LiveOverlay implements LiveObserver {
 
     private Answer answer() {
         if (lists == 0) {
-            return Answer.of(
-                    "No seed answers. Start each seed in a terminal of its own, as in:",
-                    "dsim live gossip-seed --listen " + seeds.get(0));
+            return Answer.of("No seed answers. Start each seed in a terminal of its own.");
         } else if (listsWithDegrees == 0) {
             return Answer.of(
-                    "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers as in:",
-                    "dsim live gossip-peer --seeds config.txt --dialect degrees --count 10");
+                    "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers with --dialect degrees.");
         }
         return Answer.of("The seeds know the degrees of " + Numbers.counted(degrees.size(), "peer") + ".");
+    }
+
+    private List<Command> remedies(Invocation call) {
+        if (lists == 0) {
+            return List.of(
+                    call.command("live", "gossip-seed", "--listen", seeds.get(0).toString()));
+        } else if (listsWithDegrees == 0) {
+            String file =
+                    call.argument(call.argument("--live").equals(AlphaStudy.FILE_OF_SEEDS) ? "--seeds" : "--live");
+            return List.of(
+                    call.command("live", "gossip-peer", "--seeds", file, "--dialect", "degrees", "--count", "10"));
+        }
+        return List.of();
     }
 
     private Status status(Optional<PowerLawStudy> study) {

@@ -62,7 +62,6 @@ final class LiveSession {
     private ImmutableList<String> unchecked = ImmutableList.of();
     private boolean hasUsersChecks;
     private Optional<Command> next = Optional.empty();
-    private List<LivePlan> preferred = List.of();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
     private Optional<String> retry = Optional.empty();
@@ -126,11 +125,6 @@ final class LiveSession {
         dialects = Optional.of(option);
     }
 
-    /** Sets plans with other listen addresses. The first plan whose addresses are free replaces the plan of {@link #run}. */
-    void prefer(List<LivePlan> plans) {
-        preferred = plans;
-    }
-
     /** Sets a command that the report suggests. */
     void suggest(Command command) {
         next = Optional.of(command);
@@ -154,7 +148,7 @@ final class LiveSession {
         Optional<LogFile> log = options.logFile(console);
         try (Interruption interruption = new Interruption(console);
                 Percent progress = new Percent(console, "percent", 100);
-                LiveRun run = open(plan, recorder)) {
+                LiveRun run = LiveRun.open(plan, console.algorithms(), recorder, BuildVersion.number())) {
             setup.accept(run);
             run.listener(observer).listener(event -> {
                 if (observer.isDone()) {
@@ -203,21 +197,6 @@ final class LiveSession {
             log.ifPresent(LogFile::close);
             recorder.ifPresent(LiveSession::close);
         }
-    }
-
-    private LiveRun open(LivePlan plan, Optional<Recorder> recorder) throws EndpointException {
-        for (LivePlan other : preferred) {
-            try {
-                return LiveRun.open(other, console.algorithms(), recorder, BuildVersion.number());
-            } catch (EndpointException e) {
-                // another member of the group has this address
-            }
-        }
-        if (!preferred.isEmpty()) {
-            console.report(
-                    "none of the listed addresses is free on this machine, so other nodes will not find this node: add its address to the list");
-        }
-        return LiveRun.open(plan, console.algorithms(), recorder, BuildVersion.number());
     }
 
     private AdvisingObserver adviser() {
@@ -287,8 +266,9 @@ final class LiveSession {
         Narration narration =
                 new Narration(run.scenario(), console).listening(listening).before(progress::clear);
         run.listener(event -> {
-            if (observer.retryWith().isEmpty()
-                    || observer.failure().isEmpty()) { // a second run will follow such a failure
+            boolean willRetry =
+                    observer.retryWith().isPresent() && observer.failure().isPresent();
+            if (!willRetry && !adviser().isToldByFailure(event)) {
                 narration.on(event);
                 console.out().flush();
             }

@@ -1,0 +1,13 @@
+package dsim.algorithm.advice;
+
+import dsim.document.Command;
+
+/** How the user has started a study. The trials of {@code dsim measure} implement this, so that a study can suggest exact commands. */
+public interface Invocation {
+
+    /** The text that the user has given to an option such as {@code --seeds}; empty if the option is absent. */
+    String argument(String option);
+
+    /** The dsim command with these arguments. */
+    Command command(String... arguments);
+}
