@@ -64,12 +64,15 @@ final class LinkFaults {
     /**
      * The key depends on the kind of fault and its links only. So removing another fault changes no draw, and a higher
      * probability affects the same messages and more. Equal faults in force at the same time have different keys.
+     *
+     * <p>A storm combines a reordering of all datagrams with a reordering of a few. The first key is reserved for the reordering of
+     * all, so that shrinking can remove that fault without changing the draws of the other.
      */
     private StreamKey keyOf(LinkFault fault) {
         String kind = fault instanceof Lose ? "losing" : fault instanceof Duplicate ? "doubling" : "certain";
         StreamKey base = key.with(fault instanceof Reorder ? "holding" : kind)
                 .with(fault.links().toString());
-        int ordinal = 0;
+        int ordinal = fault instanceof Reorder && fault.probability() < 1 ? 1 : 0;
         while (isTaken(base.with(ordinal))) {
             ordinal++;
         }

@@ -42,4 +42,22 @@ class ReorderTest {
         assertEquals(MILLI, times.first());
         assertEquals(0, network.affected(fault));
     }
+
+    @Test
+    void holdsTheSameFewDatagramsBackWithoutAReorderingOfAll() {
+        LinkFault few =
+                new LinkFault.Reorder(LinkSelector.oneWay(NodeSet.of(0), NodeSet.of(1)), 0.2, Duration.ofSeconds(9));
+        Network alone = Network.builder(2, Link.of(Latency.constant(Duration.ofMillis(1))))
+                .build(StreamKey.of(Seed.of(1), "network"));
+        alone.begin(few);
+        network.begin(few);
+        network.end(fault);
+
+        for (int i = 0; i < 100; i++) {
+            alone.route(0, 1, MILLI * i, ids.at(i), 0, times);
+            long expected = times.first();
+            network.route(0, 1, MILLI * i, ids.at(i), 0, times);
+            assertEquals(expected, times.first());
+        }
+    }
 }

@@ -229,10 +229,17 @@ public final class Shrinker {
         }
     }
 
-    /** Many faults of a whole storm are idle, but the failure needs each fault that remains. */
+    /**
+     * Any fault of a whole storm may be idle, but the remaining faults should keep their effects. An idle fault can remain too, for
+     * example because it starts a deadline, and must not make the run of a corrected program vacuous.
+     */
     private void demandEffects() {
         ImmutableList<Tree> faults = best.draft().list(FAULTS);
-        faults.forEach(fault -> ((Tree.Mapping) fault).remove("may-be-idle"));
+        for (int i = 0; i < faults.size(); i++) {
+            if (best.result().ledger().lines().get(i).affected() > 0) {
+                ((Tree.Mapping) faults.get(i)).remove("may-be-idle");
+            }
+        }
         fails(best.draft().withList(FAULTS, faults));
     }
 
