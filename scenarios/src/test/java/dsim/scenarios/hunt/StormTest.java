@@ -206,4 +206,16 @@ class StormTest {
         assertTrue(first.habits().stream().anyMatch(habit -> habit.size() == atFirst));
         assertFalse(last.result().scenario().faults().entries().stream().anyMatch(FaultSchedule.Entry::mayBeIdle));
     }
+
+    @Test
+    void staysAStormInTheAdvisedWindow() {
+        Scenario scenario =
+                Scenario.parse("{stop: {at: 60s}, network: {latency: 10ms}, workload: [{at: 1s, do: elect, node: p2}],"
+                        + " nodes: {p: {run: bully, count: 2, params: {probe-every: never, elect-on-start: false}}}, "
+                        + STORM);
+
+        String advice = FaultWindow.miss(scenario, event -> {}).orElseThrow();
+
+        assertTrue(advice.matches(".* --set chaos.from=1s --set chaos.to=1[.0-9]+s"), advice);
+    }
 }
