@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -29,20 +30,23 @@ final class SearchOptions {
                     + " and does not aim faults at their messages.")
     private boolean noVariations;
 
-    /** The overrides of the scenario, with the arguments of {@code --set}. */
+    /** The overrides of the scenario, with the arguments of {@code --set}. Single keys of {@code chaos} refine {@code --faults}. */
     Overrides overrides(Console console, List<String> set) {
-        Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.of("1"), console.environment());
-        Overrides withFaults =
-                faults.map(spec -> overrides.withSet("chaos=" + chaos(spec))).orElse(overrides);
-        return storm ? withFaults.withSet("chaos.storm=true") : withFaults;
+        ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(set);
+        faults.ifPresent(spec -> all.add(chaos(spec)).addAll(Iterables.filter(set, each -> each.startsWith("chaos."))));
+        if (storm) {
+            all.add("chaos.storm=true");
+        }
+        return new Overrides(all.build(), Optional.of("1"), console.environment());
     }
 
-    /** The value of {@code chaos:} for an argument of {@code --faults}. */
-    private static String chaos(String spec) {
+    /** The override for an argument of {@code --faults}. A storm with other kinds keeps the nodes and times of the scenario. */
+    private String chaos(String spec) {
         if (spec.contains(":")) {
-            return spec.startsWith("{") ? spec : "{" + spec + "}";
+            return "chaos=" + (spec.startsWith("{") ? spec : "{" + spec + "}");
         }
-        return spec.equals("all") ? "{kinds: []}" : "{kinds: [" + spec + "]}";
+        String kinds = spec.equals("all") ? "[]" : "[" + spec + "]";
+        return storm ? "chaos.kinds=" + kinds : "chaos={kinds: " + kinds + "}";
     }
 
     /** Whether programs vary, and random faults aim at their messages. */

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HuntCommandTest {
 
@@ -101,5 +103,26 @@ class HuntCommandTest {
                 ExitCode.OK,
                 hunt("--seeds", "18", "--faults", "{kinds: [crash], to: 1s}").exitCode());
         assertEquals(ExitCode.USAGE, hunt("--faults", "crush").exitCode());
+    }
+
+    /** The leader changes only after a long pause of p3. */
+    @ParameterizedTest
+    @CsvSource({
+        "p3, --storm, false",
+        "p1, --storm, true",
+        "p3, --storm --set chaos.nodes=p1, true",
+        "p1, --set chaos.for=9s --set chaos.nodes=p3, false",
+        "p3, --set chaos.for=1ms, true"
+    })
+    void keepsTheOtherLimitsBesideKindsOfFaults(String node, String options, boolean leaderStays) throws IOException {
+        Files.writeString(
+                directory.resolve("s.yaml"),
+                "{stop: {at: 100s}, nodes: {p: {run: bully, count: 3}}, expect: [{always: at-most-one-leader}],"
+                        + " chaos: {kinds: [duplicate], from: 5s, nodes: " + node + "}}");
+
+        Shell.Said said = shell.run(("hunt s.yaml --seeds 1..5 --json --faults pause " + options).split(" "));
+
+        assertEquals(ExitCode.OK, said.exitCode(), said.err());
+        assertEquals(leaderStays, said.out().replace(" ", "").contains("\"leaderChanges\":0"), said.out());
     }
 }
