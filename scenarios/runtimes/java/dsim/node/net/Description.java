@@ -32,10 +32,23 @@ final class Description {
     private final String type;
     private final String text;
 
+    /** The names of the classes that the text shows in place of their objects. */
+    private final List<String> placeholders = new ArrayList<>();
+
     /** With an empty type, dsim looks for one in the text. */
     Description(String type, String text) {
         this.type = type;
         this.text = text;
+    }
+
+    private Description(String type, String prefix, @Nullable Object value) {
+        this.type = type;
+        this.text = prefix + show(value, 0);
+    }
+
+    private Description(String method, List<?> arguments) {
+        this.type = method;
+        this.text = method + showAll(arguments, "(", ")", 1);
     }
 
     /** The type is the class of the object, and the text has its fields. Texts and collections of the JDK are just shown. */
@@ -44,21 +57,20 @@ final class Description {
             return new Description("", text);
         }
         if (object == null || object instanceof Enum || object instanceof Map || object instanceof Collection) {
-            return new Description("", show(object, 0));
+            return new Description("", "", object);
         }
         return new Description(
-                object.getClass().isArray() ? "Array" : object.getClass().getSimpleName(), show(object, 0));
+                object.getClass().isArray() ? "Array" : object.getClass().getSimpleName(), "", object);
     }
 
     /** A call of a remote method. */
     static Description ofCall(String method, Object @Nullable [] arguments) {
-        return new Description(
-                method, method + (arguments == null ? "()" : showAll(Arrays.asList(arguments), "(", ")", 1)));
+        return new Description(method, arguments == null ? List.of() : Arrays.asList(arguments));
     }
 
     /** The answer to a remote call. */
     static Description ofResult(@Nullable Object value) {
-        return new Description(RETURN, "returns " + show(value, 0));
+        return new Description(RETURN, "returns ", value);
     }
 
     boolean hasType(String other) {
@@ -67,14 +79,17 @@ final class Description {
 
     /** Tells dsim that a message with these bytes is this one. */
     void report(byte[] bytes) {
-        Channel.send(
-                "describe",
-                Channel.encode(Arrays.copyOf(bytes, Math.min(bytes.length, PREFIX_BYTES))),
-                Channel.encode(type),
-                Reports.portable(text));
+        List<String> words = new ArrayList<>();
+        words.add(Channel.encode(Arrays.copyOf(bytes, Math.min(bytes.length, PREFIX_BYTES))));
+        words.add(Channel.encode(type));
+        words.add(Reports.portable(text));
+        for (String placeholder : placeholders) {
+            words.add(Channel.encode(placeholder));
+        }
+        Channel.send("describe", words.toArray());
     }
 
-    private static String show(@Nullable Object value, int depth) {
+    private String show(@Nullable Object value, int depth) {
         if (value instanceof String text) {
             return '"' + text.substring(0, Math.min(text.length(), TEXT_MAX)) + '"';
         } else if (value instanceof Enum<?> constant) {
@@ -84,7 +99,7 @@ final class Description {
         }
         Class<?> type = value.getClass();
         if (depth >= DEPTH_MAX) {
-            return type.getSimpleName();
+            return placeholder(type);
         } else if (value instanceof Object[] array) {
             return showAll(Arrays.asList(array), "[", "]", depth + 1);
         } else if (!type.getModule().isNamed()) {
@@ -94,7 +109,15 @@ final class Description {
         } else if (type == HashMap.class || type == LinkedHashMap.class || type == TreeMap.class) {
             return showEntries((Map<?, ?>) value, depth + 1);
         }
-        return type.getSimpleName();
+        return placeholder(type);
+    }
+
+    private String placeholder(Class<?> omitted) {
+        String name = omitted.getSimpleName();
+        if (!name.isEmpty() && !placeholders.contains(name)) {
+            placeholders.add(name);
+        }
+        return name;
     }
 
     private static boolean isBoxed(Object value) {
@@ -102,7 +125,7 @@ final class Description {
                 && (value instanceof Number || value instanceof Boolean || value instanceof Character);
     }
 
-    private static String showAll(List<?> values, String open, String close, int depth) {
+    private String showAll(List<?> values, String open, String close, int depth) {
         StringJoiner text = new StringJoiner(", ", open, close);
         for (int i = 0; i < values.size() && text.length() < TEXT_MAX; i++) {
             text.add(show(values.get(i), depth));
@@ -110,7 +133,7 @@ final class Description {
         return text.toString();
     }
 
-    private static String showEntries(Map<?, ?> map, int depth) {
+    private String showEntries(Map<?, ?> map, int depth) {
         StringJoiner text = new StringJoiner(", ", "{", "}");
         for (Iterator<? extends Map.Entry<?, ?>> entries = map.entrySet().iterator();
                 entries.hasNext() && text.length() < TEXT_MAX; ) {
@@ -121,7 +144,7 @@ final class Description {
     }
 
     /** The fields that serialization writes by default. A security manager may hide them. */
-    private static String showFields(Object object, int depth) {
+    private String showFields(Object object, int depth) {
         StringJoiner text = new StringJoiner(", ", "(", ")");
         try {
             for (Class<?> type = object.getClass(); !type.getModule().isNamed(); type = type.getSuperclass()) {

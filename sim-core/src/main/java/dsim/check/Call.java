@@ -81,6 +81,11 @@ final class Call {
         return end != Long.MAX_VALUE;
     }
 
+    /** Whether this call ended at the instant of its begin, with no other event of the history in between. */
+    boolean isImmediate() {
+        return end == begin + 1 && endNanos == beginNanos;
+    }
+
     boolean isRead() {
         return operation instanceof Operation.Read;
     }

@@ -73,6 +73,7 @@ final class ExactlyOnce implements Condition {
             }
             case CRASH -> {
                 up.remove(node);
+                paused.remove(node);
                 haveCrashed.add(node);
                 membersOn(node::equals).forEach(Member::onCrash);
             }

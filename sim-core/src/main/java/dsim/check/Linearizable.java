@@ -118,13 +118,13 @@ public final class Linearizable implements Expectation {
                     .advising("Write each value only once and avoid compare-and-set, so that no search is needed");
         }
         long answered = calls.stream().filter(Call::isFinished).count();
-        if (hasAnsweredRead() && calls.stream().noneMatch(Linearizable::showsStoredValue)) {
+        if (hasAnsweredRead() && !hasStoredValue()) {
             return Verdict.of(
                             name,
                             true,
                             new Judged(0, "operation"),
                             endNanos,
-                            "no write succeeded, and no read found a value")
+                            "no write succeeded, and no read found a new value")
                     .advising("Let the clients write at a time when the store accepts it");
         }
         return Verdict.of(
@@ -137,9 +137,24 @@ public final class Linearizable implements Expectation {
                         + (hasAnsweredRead() ? "" : ", but no read"));
     }
 
-    private static boolean showsStoredValue(Call call) {
-        return (call.hasWritten() && call.written().isPresent())
-                || (call.hasSeenValue() && call.sought().isPresent());
+    /** Whether a write has succeeded or was read. Declared initial values do not count if the clients have tried to change them. */
+    private boolean hasStoredValue() {
+        boolean hasInitialValue = false;
+        boolean wasChangeTried = false;
+        for (List<Call> history : callsByKey.values()) {
+            Call first = history.get(0);
+            Optional<String> initial = first.written().filter(any -> first.isImmediate() && first.hasWritten());
+            hasInitialValue |= initial.isPresent();
+            for (Call call : history) {
+                boolean isChange = !call.isRead() && !call.written().equals(initial);
+                if ((isChange && call.hasWritten())
+                        || (call.hasSeenValue() && !call.sought().equals(initial))) {
+                    return true;
+                }
+                wasChangeTried |= isChange;
+            }
+        }
+        return hasInitialValue && !wasChangeTried;
     }
 
     private Verdict failure(ImmutableList<Call> history) {

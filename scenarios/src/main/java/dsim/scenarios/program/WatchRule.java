@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -217,14 +218,23 @@ public record WatchRule(
         });
     }
 
-    /** Whether this rule might read something else if the content of a message had not been cut. */
+    /** Whether this rule might read something else if the content of a message were complete. */
     public boolean needsRestOf(Message message) {
-        String text = message.content();
-        return message.isCut()
-                && pattern.matchesWord(message.type())
-                && content.filter(sought ->
-                                !sought.isIn(text) || (sought.groups() > 0 && text.endsWith(sought.group(text, 0))))
+        return pattern.matchesWord(message.type())
+                && content.filter(sought -> reachesCut(sought, message) || capturesPlaceholder(sought, message))
                         .isPresent();
+    }
+
+    private static boolean reachesCut(LinePattern sought, Message message) {
+        String text = message.content();
+        return message.isCut() && (!sought.isIn(text) || (sought.groups() > 0 && text.endsWith(sought.group(text, 0))));
+    }
+
+    private static boolean capturesPlaceholder(LinePattern sought, Message message) {
+        return message.placeholders().stream()
+                .anyMatch(placeholder -> IntStream.rangeClosed(1, sought.groups())
+                        .anyMatch(number ->
+                                sought.group(message.content(), number).contains(placeholder)));
     }
 
     private ImmutableMap<Key, String> filled(

@@ -1,5 +1,6 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -19,6 +20,9 @@ import java.util.stream.IntStream;
 final class DescribedMessages {
 
     private static final int KEPT = 64;
+
+    /** The runtimes cut a description after so many characters. */
+    private static final int TEXT_MAX = 2000;
 
     /** A length or a tag may come before the described bytes. */
     private static final int OFFSET_MAX = 16;
@@ -43,8 +47,13 @@ final class DescribedMessages {
      *
      * @param start the first bytes of the message
      * @param name the name of the class or the method; empty for a string or a collection
+     * @param placeholders the names of the classes that the text shows in place of their objects
      */
-    record Description(ByteString start, String name, String text) {
+    record Description(ByteString start, String name, String text, ImmutableSet<String> placeholders) {
+
+        Content content() {
+            return new Content(text, text.length() >= TEXT_MAX, placeholders);
+        }
 
         /** The field that tells the objects of a class apart, or else the name. */
         Optional<String> type() {
@@ -83,7 +92,8 @@ final class DescribedMessages {
         latest.addFirst(new Description(
                 ByteString.of(HexFormat.of().parseHex(words.get(0))),
                 NodeConnection.decode(words.get(1)),
-                NodeConnection.decode(words.get(2))));
+                NodeConnection.decode(words.get(2)),
+                words.stream().skip(3).map(NodeConnection::decode).collect(ImmutableSet.toImmutableSet())));
         if (latest.size() > KEPT) {
             latest.removeLast();
         }

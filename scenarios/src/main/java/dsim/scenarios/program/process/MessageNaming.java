@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Gives the messages of one process their types, as the keys of its group say. */
 final class MessageNaming {
@@ -30,12 +31,15 @@ final class MessageNaming {
 
     private final ProgramSettings config;
     private final ImmutableSet<String> typesInFaults;
-    private final BiConsumer<Payload, String> onDescribed;
+    private final BiConsumer<Payload, Supplier<Content>> onDescribed;
     private final DescribedMessages described = new DescribedMessages();
     private final Set<String> firstWords = new HashSet<>();
     private final Set<String> types = new HashSet<>();
 
-    MessageNaming(ProgramSettings config, ImmutableSet<String> typesInFaults, BiConsumer<Payload, String> onDescribed) {
+    MessageNaming(
+            ProgramSettings config,
+            ImmutableSet<String> typesInFaults,
+            BiConsumer<Payload, Supplier<Content>> onDescribed) {
         this.onDescribed = onDescribed;
         this.config = config;
         this.typesInFaults = typesInFaults;
@@ -69,11 +73,15 @@ final class MessageNaming {
         byte[] body = Arrays.copyOfRange(bytes, prefixBytes, bytes.length);
         Payload named = of(body, false);
         Payload frame = new Payload(named.type(), named.text(), ByteString.of(bytes), false, named.digestType());
-        described
-                .find(body)
-                .map(DescribedMessages.Description::text)
-                .or(() -> Payloads.textOf(body))
-                .ifPresent(text -> onDescribed.accept(frame, text));
+        Optional<DescribedMessages.Description> description = described.find(body);
+        if (description.isPresent()) {
+            onDescribed.accept(frame, description.get()::content);
+        } else {
+            boolean isWhole = config.edition().has(Behaviour.WHOLE_LINES);
+            Payloads.textOf(body)
+                    .ifPresent(
+                            start -> onDescribed.accept(frame, () -> isWhole ? Content.of(body) : new Content(start)));
+        }
         return frame;
     }
 
@@ -89,7 +97,7 @@ final class MessageNaming {
                 .map(name -> limited(name.replaceAll("\\W", "_"), types))
                 .orElse(ofText.type());
         Payload payload = new Payload(type, ofText.text(), ByteString.of(bytes), isDatagram, Payloads.UNNAMED);
-        onDescribed.accept(payload, description.text());
+        onDescribed.accept(payload, description::content);
         return payload;
     }
 

@@ -144,6 +144,11 @@ final class Payloads {
         }
     }
 
+    /** Whether the text of a message is only the list of the strings in its pickle. */
+    static boolean showsOnlyStrings(byte[] bytes, String text) {
+        return text.startsWith("<") && pickleIn(raw(bytes)).isPresent();
+    }
+
     /** The short texts in a pickle that is too long, or contains objects. */
     private static String texts(String pickle) {
         List<String> texts = new ArrayList<>();

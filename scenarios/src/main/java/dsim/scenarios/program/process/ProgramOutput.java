@@ -40,8 +40,15 @@ final class ProgramOutput {
         this.run = run;
         this.node = node;
         this.machine = machine;
-        this.watch =
-                new Watch(node.name(), node.group(), node.config(), expand, run.idleRules(), run.gaps(), this::onFact);
+        this.watch = new Watch(
+                node.name(),
+                node.group(),
+                node.config(),
+                expand,
+                run.idleRules(),
+                run.gaps(),
+                machine::trueNanos,
+                this::onFact);
     }
 
     private void onFact(Observation fact) {
@@ -78,6 +85,7 @@ final class ProgramOutput {
 
     void onStart() {
         run.links().onStart(node);
+        run.replaceWatch(node, watch).ifPresent(watch::succeed);
         watch.onStart(node.number());
     }
 

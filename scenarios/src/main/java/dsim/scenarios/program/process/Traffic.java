@@ -9,7 +9,6 @@ import com.google.common.collect.Sets;
 import dsim.actor.ByteString;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.Checker;
-import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.Message;
 import dsim.scenarios.program.WatchRule;
 import dsim.sim.socket.PacketSink;
@@ -35,11 +34,6 @@ final class Traffic implements PacketSink {
     private static final ImmutableSet<TraceEvent.Kind> KINDS =
             Sets.immutableEnumSet(TraceEvent.Kind.SEND, TraceEvent.Kind.DELIVER);
 
-    /** The runtimes cut the description of an object after so many characters. */
-    private static final int DESCRIPTION_MAX = 2000;
-
-    private record Content(String text, boolean isCut) {}
-
     private record Unread(WatchRule.Source source, Message message) {}
 
     private final Map<String, Deque<Unread>> unread = new HashMap<>();
@@ -50,7 +44,8 @@ final class Traffic implements PacketSink {
     /** The writes that end in a payload which was split or merged. Payloads are compared by identity. */
     private final Map<Object, List<Payload>> writes = new MapMaker().weakKeys().makeMap();
 
-    private final Map<Payload, String> descriptions = new MapMaker().weakKeys().makeMap();
+    private final Map<Payload, Supplier<Content>> descriptions =
+            new MapMaker().weakKeys().makeMap();
 
     private Supplier<ByteString> sentLast = ByteString::empty;
 
@@ -59,7 +54,7 @@ final class Traffic implements PacketSink {
         this.readsWholeTexts =
                 nodes.stream().allMatch(node -> node.config().edition().has(Behaviour.WHOLE_LINES));
         for (ProgramNode node : nodes) {
-            if (node.config().has(WatchRule.Key.FAIL)
+            if (node.config().has(WatchRule.Key.BEGIN)
                     || node.config().watch().stream().anyMatch(rule -> rule.source() != WatchRule.Source.LINE)) {
                 unread.put(node.name(), new ArrayDeque<>());
             }
@@ -98,8 +93,8 @@ final class Traffic implements PacketSink {
     }
 
     /** Keeps the text of a payload whose bytes have none, such as a serialized object. */
-    void describe(Payload payload, String text) {
-        descriptions.put(payload, text);
+    void describe(Payload payload, Supplier<Content> content) {
+        descriptions.put(payload, content);
     }
 
     private Stream<Message> messages(TraceEvent event, boolean isSent) {
@@ -109,27 +104,27 @@ final class Traffic implements PacketSink {
     }
 
     private Message message(TraceEvent event, boolean isSent, Object subject) {
-        Content content =
-                subject instanceof Payload payload ? contentOf(payload) : new Content(subject.toString(), false);
+        Content content = subject instanceof Payload payload ? contentOf(payload) : new Content(subject.toString());
         return new Message(
                 (isSent ? event.node() : event.peer()).host(),
                 (isSent ? event.peer() : event.node()).host(),
                 MessageTypes.nameOf(subject),
-                content.text,
+                content.text(),
                 subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast.get() : ByteString.empty(),
-                readsWholeTexts && content.isCut);
+                readsWholeTexts && content.isCut(),
+                content.placeholders());
     }
 
     /** The text of a message, which its payload has only in a short form. */
     private Content contentOf(Payload payload) {
-        String description = descriptions.get(payload);
+        Supplier<Content> description = descriptions.get(payload);
         if (description != null) {
-            return new Content(description, description.length() >= DESCRIPTION_MAX);
+            return description.get();
         }
         byte[] bytes = payload.bytes().toByteArray();
-        return (readsWholeTexts ? Payloads.textOf(bytes, Gap.TEXT_MAX) : Payloads.textOf(bytes))
-                .map(text -> new Content(text, bytes.length > Gap.TEXT_MAX))
-                .orElse(new Content(payload.text(), false));
+        return readsWholeTexts
+                ? Content.of(bytes)
+                : new Content(Payloads.textOf(bytes).orElse(payload.text()));
     }
 
     @Override

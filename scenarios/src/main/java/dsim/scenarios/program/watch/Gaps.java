@@ -30,7 +30,7 @@ public final class Gaps {
         acquired.add(new Lock(node, lock));
     }
 
-    /** Programs often release a lock twice, or when they start. That is only a gap if the node never reports that it holds the lock. */
+    /** Programs often release a lock twice. That is only a gap if the node never reports that it holds the lock. */
     void onRelease(String node, String lock) {
         released.add(new Lock(node, lock));
     }

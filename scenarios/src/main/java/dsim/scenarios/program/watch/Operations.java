@@ -8,7 +8,6 @@ import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.WatchRule;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -25,13 +24,22 @@ final class Operations {
     /** How programs print that a key has no value. */
     private static final ImmutableSet<String> NO_VALUE = ImmutableSet.of("", "none", "None", "null");
 
-    /** So many of the latest rejected writes are compared with each message. */
-    private static final int REJECTED_MAX = 100;
+    /** So many of the latest writes without an answer are compared with each message. */
+    private static final int UNANSWERED_MAX = 100;
 
     /** An operation, with the values of the rule that began it. */
     private static final class Request {
         final Map<WatchRule.Key, String> values;
+
+        /** An operation that is sent again after its failure gets a new id. */
         long id;
+
+        long firstId;
+
+        /** How often the value was sent, less the rejections. Messages of the same instant count once. */
+        int attempts;
+
+        long sentAtNanos = -1;
         boolean hasFailed;
         Optional<String> answer = Optional.empty();
 
@@ -53,11 +61,17 @@ final class Operations {
     private final Consumer<Observation> facts;
     private final Gaps gaps;
     private final Map<String, Request> latestByOp = new HashMap<>();
-    private final Queue<Request> rejectedWrites = EvictingQueue.create(REJECTED_MAX);
+    private final Queue<Request> unansweredWrites = EvictingQueue.create(UNANSWERED_MAX);
 
     /** The values of {@code op} with which an operation began while an earlier operation had no answer. */
     private final Set<String> overlapping = new HashSet<>();
 
+    /** The initial values that this process has declared, and that earlier processes of its node have declared. */
+    private final Set<Map<WatchRule.Key, String>> declared = new HashSet<>();
+
+    private final Set<Map<WatchRule.Key, String>> declaredEarlier = new HashSet<>();
+
+    private boolean hasReceived;
     private long count;
 
     Operations(String node, boolean followsRetries, Consumer<Observation> facts, Gaps gaps) {
@@ -67,49 +81,85 @@ final class Operations {
         this.gaps = gaps;
     }
 
+    /** Takes over from the node's previous process. A late answer still finds its operation, if it has an {@code op}. */
+    void succeed(Operations earlier) {
+        if (followsRetries) {
+            count = earlier.count;
+            latestByOp.putAll(earlier.latestByOp);
+            latestByOp.remove("");
+            declaredEarlier.addAll(earlier.declaredEarlier);
+            declaredEarlier.addAll(earlier.declared);
+        }
+    }
+
+    /** A restarted store prints its initial value again. As a write, that line would excuse the loss of all data. */
+    boolean repeatsDeclaration(Map<WatchRule.Key, String> values) {
+        return !hasReceived && declaredEarlier.contains(values);
+    }
+
     void begin(String op, Map<WatchRule.Key, String> values) {
         Request request = new Request(values);
         Request earlier = latestByOp.put(op, request);
         if (earlier != null && earlier.isOpen() && !earlier.values.equals(values)) {
             overlapping.add(op);
         }
-        rejectedWrites.removeIf(
-                each -> each.equals(earlier) || each.get(WatchRule.Key.VALUE).equals(request.get(WatchRule.Key.VALUE)));
+        String value = request.get(WatchRule.Key.VALUE);
+        unansweredWrites.removeIf(
+                each -> each.equals(earlier) || each.get(WatchRule.Key.VALUE).equals(value));
+        if (followsRetries && !value.isEmpty()) {
+            unansweredWrites.add(request);
+            if (!hasReceived && values.containsKey(WatchRule.Key.END)) {
+                declared.add(values);
+            }
+        }
         start(request);
+        request.firstId = request.id;
     }
 
     void end(String op, String answer, String line) {
         Request request = latestByOp.get(op);
         if (request != null && request.answer.isEmpty() && (followsRetries || !request.hasFailed)) {
+            if (request.id != request.firstId && !request.hasFailed) {
+                facts.accept(new Operation.Failed(request.id)); // the answer stands for all attempts together
+            }
             request.answer = Optional.of(answer);
-            rejectedWrites.remove(request);
-            facts.accept(new Operation.Done(request.id, stored(answer)));
+            unansweredWrites.remove(request);
+            facts.accept(new Operation.Done(request.firstId, stored(answer)));
         } else if (request == null || overlapping.contains(op) || !request.answer.equals(Optional.of(answer))) {
             cannotPlace(op, line); // otherwise the client has only repeated its answer
         }
     }
 
+    /** A rejection concerns one attempt. An earlier attempt that has timed out may still take effect. */
     void fail(String op, String line) {
         Request request = latestByOp.get(op);
         if (request != null && request.isOpen()) {
-            request.hasFailed = true;
-            if (followsRetries && !request.get(WatchRule.Key.VALUE).isEmpty()) {
-                rejectedWrites.add(request);
+            request.attempts = Math.max(0, request.attempts - 1);
+            if (request.attempts == 0) {
+                request.hasFailed = true;
+                facts.accept(new Operation.Failed(request.id));
             }
-            facts.accept(new Operation.Failed(request.id));
         } else if (request != null && request.answer.isPresent() && overlapping.contains(op)) {
             cannotPlace(op, line);
         }
     }
 
     /** If the client sends the value of a rejected write again, that write may take effect even if no answer follows. */
-    void onSent(String content) {
-        for (Request request : List.copyOf(rejectedWrites)) {
-            if (hasWord(content, request.get(WatchRule.Key.VALUE))) {
-                rejectedWrites.remove(request);
-                start(request);
+    void onSent(String content, long nowNanos) {
+        for (Request request : unansweredWrites) {
+            if ((request.hasFailed || request.sentAtNanos != nowNanos)
+                    && hasWord(content, request.get(WatchRule.Key.VALUE))) {
+                request.sentAtNanos = nowNanos;
+                request.attempts++;
+                if (request.hasFailed) {
+                    start(request);
+                }
             }
         }
+    }
+
+    void onReceived() {
+        hasReceived = true;
     }
 
     private static boolean hasWord(String text, String word) {
@@ -132,7 +182,7 @@ final class Operations {
                                         : "but no operation was waiting for one"),
                         isAmbiguous
                                 ? "Print an id with each request and its answer, and give it to the rules as 'op'"
-                                : "Let a rule with 'begin' match each request, and let the rules with 'end' match only answers"));
+                                : "Let a rule with 'begin' match each request, and let the rules with 'end' match one answer to it"));
     }
 
     private void start(Request request) {

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -57,6 +58,8 @@ public final class Watch {
 
     private final Gaps gaps;
     private final Operations operations;
+    private final LongSupplier nowNanos;
+    private long startNanos;
 
     /**
      * Creates the watch of a process.
@@ -70,6 +73,7 @@ public final class Watch {
             Function<Template, String> expand,
             IdleRules idle,
             Gaps gaps,
+            LongSupplier nowNanos,
             Consumer<Observation> facts) {
         this.node = node;
         this.group = group;
@@ -78,11 +82,18 @@ public final class Watch {
         this.idle = idle;
         this.facts = facts;
         this.gaps = gaps;
+        this.nowNanos = nowNanos;
         this.operations = new Operations(node, config.edition().has(Behaviour.RETRIED_OPERATIONS), facts, gaps);
+    }
+
+    /** Takes over from the watch of the node's previous process. */
+    public void succeed(Watch earlier) {
+        operations.succeed(earlier.operations);
     }
 
     /** A node with a rule for the leader takes part from its start. If no rule can tell that it leads, its number does. */
     public void onStart(int number) {
+        startNanos = nowNanos.getAsLong();
         if (config.has(WatchRule.Key.LEADER)) {
             facts.accept(new ProgramObservation.KnowsLeader(WatchRule.NONE));
             Template self = new Template(WatchRule.SELF);
@@ -128,6 +139,9 @@ public final class Watch {
 
     /** Reads a message that the node has sent or received. */
     public void onMessage(WatchRule.Source source, Message message) {
+        if (source == WatchRule.Source.RECEIVES) {
+            operations.onReceived();
+        }
         apply(
                 source,
                 message.toString(),
@@ -135,7 +149,7 @@ public final class Watch {
                 rule -> rule.readOn(message, expand),
                 statement -> true);
         if (source == WatchRule.Source.SENDS) {
-            operations.onSent(message.content());
+            operations.onSent(message.content(), nowNanos.getAsLong());
         }
         ImmutableSet<WatchRule.Key> unread = factsOf(rule -> rule.source() == source && rule.needsRestOf(message));
         if (!unread.isEmpty()) {
@@ -143,7 +157,7 @@ public final class Watch {
                     node,
                     Gap.Kind.MISSING,
                     unread,
-                    "has a rule for the message '" + message + "', whose content was too long to be read to its end",
+                    "has a rule for the message '" + message + "', whose content dsim can read only in part",
                     "Let the program print the value, and use a rule with 'line'"));
         }
     }
@@ -214,6 +228,9 @@ public final class Watch {
     private void report(WatchRule.Key fact, String value, Map<WatchRule.Key, String> details, String line) {
         String key = details.getOrDefault(WatchRule.Key.KEY, "");
         String op = details.getOrDefault(WatchRule.Key.OP, "");
+        if ((fact == WatchRule.Key.BEGIN || fact == WatchRule.Key.END) && operations.repeatsDeclaration(details)) {
+            return;
+        }
         switch (fact) {
             case ID -> facts.accept(new ProgramObservation.HasId(value));
             case LINK -> facts.accept(new ProgramObservation.Linked(value));
@@ -238,7 +255,9 @@ public final class Watch {
             }
             case RELEASE -> {
                 holds.remove(new Hold(value, op));
-                gaps.onRelease(node, value);
+                if (nowNanos.getAsLong() > startNanos) { // at its start, a program only prints its initial state
+                    gaps.onRelease(node, value);
+                }
                 facts.accept(new Property.Released(value, op, line));
             }
             case BEGIN -> operations.begin(op, details);

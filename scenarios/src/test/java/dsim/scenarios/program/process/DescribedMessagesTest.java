@@ -2,6 +2,7 @@ package dsim.scenarios.program.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,8 @@ class DescribedMessagesTest {
             put     | put("KEY", Entry(type=A))                       | put
             """)
     void takesTheTellingFieldOrTheName(String name, String text, String type) {
-        assertEquals(Optional.of(type), new DescribedMessages.Description(ByteString.empty(), name, text).type());
+        assertEquals(
+                Optional.of(type),
+                new DescribedMessages.Description(ByteString.empty(), name, text, ImmutableSet.of()).type());
     }
 }

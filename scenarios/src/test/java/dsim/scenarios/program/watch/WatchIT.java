@@ -41,6 +41,8 @@ class WatchIT {
         put a, is ok, put b, no, get, is b                | FAIL
         put a, is ok, put b, no, > ping, get, is b        | FAIL
         put a, is ok, put b, no, > put b, get, is b       | PASS
+        put b, > b, > b, no, get, is b                    | PASS
+        put b, > b, no, > b, no, get, is b                | FAIL
         no, put a, put a, is ok, is ok, get, is a         | PASS
         put a, is ok, get, is a, read, is b               | VACUOUS
         put a, get, is ok, is a                           | VACUOUS
@@ -57,6 +59,55 @@ class WatchIT {
                         "expect: [{linearizable: register}]"));
     }
 
+    /** Each step takes a second, and its number is its {@code op}. The node prints the second list of steps after a restart. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1 put b, > b, > b, 2 get, 2 is b, 1 no, > b, 1 is ok | up                        | PASS
+        1 put b, > b, 1 no, 2 get, 2 is b, > b, 1 is ok      | up                        | PASS
+        1 put a, 1 is ok, 2 put b                            | 3 get, 2 is ok, 3 is a    | PASS
+        1 put a, 1 is ok, 2 put b                            | 2 is ok, 3 get, 3 is a    | FAIL
+        starts z, 1 put a, 1 is ok                           | starts z, 2 get, 2 is a   | PASS
+        starts z, 1 put a, 1 is ok                           | starts z, 2 get, 2 is z   | FAIL
+        starts z, 1 put a, 1 no, 2 get, 2 is z               | up                        | VACUOUS
+        """)
+    void followsOperationsThroughTimeoutsAndRestarts(String before, String after, Status expected) throws IOException {
+        assertOutcome(
+                expected,
+                run(
+                        UDP + "steps = '" + after + "' if os.path.exists(f'up{n}') else '" + before + "'\n"
+                                + "os.makedirs(f'up{n}', exist_ok=True)\nfor step in steps.split(', ') * (n == 1):\n"
+                                + "    nap(1); udp.sendto(step.encode(), ('p2', 6002)) if step[0] == '>' else print(step)",
+                        2,
+                        "{line: '(.) put (.)', begin: put, op: $1, value: $2}, {line: '(.) get', begin: get, op: $1},"
+                                + " {line: '(.) is (.+)', end: $2, op: $1}, {line: '(.) no', fail: true, op: $1},"
+                                + " {line: 'starts (.)', begin: put, value: $1, end: none}",
+                        "faults: [{at: 15s, for: 1s, crash: p1}], expect: [{linearizable: register}]"));
+    }
+
+    @Test
+    void acceptsANodeThatStartsReleasedAndNeverGetsTheLock() throws IOException {
+        assertOutcome(
+                Status.PASS,
+                run(
+                        "print('RELEASED')\nif n < 3: nap(n); print('HELD'); nap(.5); print('RELEASED')",
+                        3,
+                        "{line: HELD, acquire: a}, {line: RELEASED, release: a}",
+                        "expect: [{always: mutual-exclusion}]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, PASS", "n, FAIL"})
+    void readsALongMessageAfterItsLength(String last, Status expected) throws IOException {
+        assertOutcome(
+                expected,
+                run(
+                        "server = socket.create_server(('', 6000 + n)); nap(1); body = b'LOG %9000d' % " + last + "\n"
+                                + "tcp = socket.create_connection((f'p{3 - n}', 6003 - n)); tcp.sendall(len(body).to_bytes(4, 'big') + body)",
+                        2,
+                        "{sends: LOG, content: '(.+)', decide: $1}",
+                        "expect: [{always: agreement}]"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         print('x' * (2**20 - 1) + '1')  | {line: '(.+)', state: $1}             | finally: same-state       | PASS
@@ -71,6 +122,11 @@ class WatchIT {
         nap(n); print('in' * (n < 3)); nap(.5); print('out') | {line: in, acquire: a}, {line: out, release: a} | always: mutual-exclusion | VACUOUS
         print('out'); nap(n); print('in'); nap(.5); print('out') | {line: in, acquire: a}, {line: out, release: a} | always: mutual-exclusion | PASS
         udp.sendto(b'LOG %9000d' % n, ('p1', 6001)) | {sends: LOG, content: '(.+)', decide: $1} | always: agreement | FAIL
+        udp.sendto(bytes(50) + bytes([n]), ('p1', 6001)) | {sends: Data, content: '(.+)', decide: $1} | always: agreement | FAIL
+        udp.sendto(bytes(50), ('p1', 6001)) | {sends: Data, content: '(.+)', decide: $1} | always: agreement | PASS
+        import pickle, types; udp.sendto(pickle.dumps(types.SimpleNamespace(v=n)), ('p1', 6001)) | {sends: '.+', content: '(.+)', decide: $1} | always: agreement | VACUOUS
+        print('to p1'); print('to p2')  | {line: 'to (.+)', link: $1} | at: end, metric: overlay.components, max: 1 | PASS
+        print('to p1'); print('to p9')  | {line: 'to (.+)', link: $1} | at: end, metric: overlay.components, max: 1 | VACUOUS
         """)
     void readsEverythingOrDoesNotPass(String program, String rules, String check, Status expected) throws IOException {
         assertOutcome(expected, run(UDP + "nap(1); " + program, 3, rules, "expect: [{" + check + "}]"));
@@ -126,13 +182,30 @@ class WatchIT {
                         "{checker: c.py}"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"term=(.), PASS", "entries=(.+), VACUOUS"})
+    void doubtsARuleOnlyIfItCapturesAnObjectThatIsNotShown(String content, Status expected) throws IOException {
+        assertOutcome(
+                expected,
+                runJava(
+                        "record Entry(String value) implements java.io.Serializable {} record Log(int term, Entry... entries) implements java.io.Serializable {}"
+                                + "var out = new java.io.ByteArrayOutputStream(); new java.io.ObjectOutputStream(out).writeObject(new Log(1, new Entry(n[0])));"
+                                + "udp.send(new java.net.DatagramPacket(out.toByteArray(), out.size(), java.net.InetAddress.getByName(\"p1\"), 7001));",
+                        "sends: Log, content: '" + content + "'",
+                        "same-state"));
+    }
+
     @Test
     void readsALongLineOfJava() throws IOException {
         assertOutcome(Status.FAIL, runJava("System.out.println(\"log \" + text);", "same-state"));
     }
 
-    /** The variable {@code text} of the two nodes differs only in its last character. */
     private RunResult runJava(String statements, String check) throws IOException {
+        return runJava(statements, "line: 'log (.+)'", check);
+    }
+
+    /** The variable {@code text} of the two nodes differs only in its last character. */
+    private RunResult runJava(String statements, String source, String check) throws IOException {
         Files.writeString(
                 directory.resolve("P.java"),
                 "class P { public static void main(String[] n) throws Exception {"
@@ -140,9 +213,19 @@ class WatchIT {
                         + "var udp = new java.net.DatagramSocket(7000 + Integer.parseInt(n[0])); Thread.sleep(1000);"
                         + statements + "}}");
         return ScenarioRun.of(new ScriptedNodes(directory)
-                .read(
-                        "{stop: {at: 5s}, nodes: {p: {java: 'P.java {n}', count: 2, watch: [{line: 'log (.+)', state: $1}]}},"
-                                + " expect: [{finally: " + check + "}]}"));
+                .read("{stop: {at: 5s}, nodes: {p: {java: 'P.java {n}', count: 2, watch: [{" + source
+                        + ", state: $1}]}}," + " expect: [{finally: " + check + "}]}"));
+    }
+
+    @Test
+    void doesNotExcuseAMissedMessageByAPauseThatACrashHasEnded() throws IOException {
+        assertOutcome(
+                Status.VACUOUS,
+                run(
+                        "nap(5); print(1); nap(15); n < 3 and print(2)",
+                        3,
+                        "{line: '(.)', deliver: $1}",
+                        "faults: [{at: 1s, pause: p3}, {at: 2s, for: 1s, crash: p3}], expect: [{finally: exactly-once}]"));
     }
 
     /** The node p2 is down from 5 s to 7 s, and is later paused at random. */

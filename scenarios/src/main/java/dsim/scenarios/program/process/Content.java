@@ -1,0 +1,24 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.collect.ImmutableSet;
+import dsim.scenarios.program.Gap;
+import java.util.HexFormat;
+
+/** The text of a message for rules and checkers. {@link dsim.scenarios.program.Message} explains the components. */
+record Content(String text, boolean isCut, ImmutableSet<String> placeholders) {
+
+    /** A text in which nothing is known to be missing. */
+    Content(String text) {
+        this(text, false, ImmutableSet.of());
+    }
+
+    /** Reads bytes as a text or a pickle, or else writes them in hexadecimal digits. */
+    static Content of(byte[] bytes) {
+        String text = Payloads.textOf(bytes, Gap.TEXT_MAX)
+                .orElseGet(() -> HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, Gap.TEXT_MAX)));
+        return new Content(
+                text,
+                bytes.length > Gap.TEXT_MAX,
+                Payloads.showsOnlyStrings(bytes, text) ? ImmutableSet.of(text) : ImmutableSet.of());
+    }
+}
