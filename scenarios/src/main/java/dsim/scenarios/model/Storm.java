@@ -162,13 +162,23 @@ final class Storm {
     }
 
     /**
-     * Removes the crashes that would redirect a planned fault of {@code last-crashed}. Otherwise a planned restart would nearly always
-     * miss its node, which would then stay down for ever.
+     * Removes the crashes that would defeat a planned fault. A planned crash would miss a node that is already down, and that node
+     * would then restart. A planned restart of {@code last-crashed} would miss its node, which would then stay down for ever.
      */
     static FaultSchedule sparing(FaultSchedule planned, FaultSchedule drawn) {
         return new FaultSchedule(drawn.entries().stream()
-                .filter(fault -> !fault.fault().kind().takesDown() || !isBeforeUseOfLastCrash(fault.at(), planned))
+                .filter(fault -> !fault.fault().kind().takesDown()
+                        || !(spansPlannedCrash(fault, planned) || isBeforeUseOfLastCrash(fault.at(), planned)))
                 .collect(ImmutableList.toImmutableList()));
+    }
+
+    private static boolean spansPlannedCrash(Entry fault, FaultSchedule planned) {
+        Duration end = fault.at().plus(fault.lasting().orElseThrow());
+        return planned.entries().stream()
+                .filter(entry ->
+                        entry.fault().kind().takesDown() && entry.when().isEmpty())
+                .anyMatch(entry ->
+                        fault.at().compareTo(entry.at()) <= 0 && entry.at().compareTo(end) <= 0);
     }
 
     private static boolean isBeforeUseOfLastCrash(Duration at, FaultSchedule planned) {

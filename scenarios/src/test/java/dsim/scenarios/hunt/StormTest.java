@@ -119,6 +119,15 @@ class StormTest {
     }
 
     @Test
+    void leavesAPlannedCrashItsNode() {
+        for (Scenario scenario : seeds(Scenario.parse(
+                BULLY + "faults: [{at: 5s, crash: p1}], chaos: {storm: true, kinds: [crash], nodes: p1}}"))) {
+            assertEquals(
+                    1, ScenarioRun.evaluate(scenario).ledger().lines().get(0).affected(), scenario.seed()::toString);
+        }
+    }
+
+    @Test
     void leavesAPlannedRestartItsNode() {
         for (Scenario scenario : seeds(
                 Scenario.parse(BULLY + "faults: [{at: 5s, crash: p1}, {at: 9s, restart: last-crashed}], " + STORM))) {
