@@ -47,7 +47,7 @@ class SameVerdictIT {
         # nodes | decision | random faults | planned fault | hunt and grade | sweep and @SimTest
         2 | 1   | loss         | ''                                  | vacuous | vacuous
         2 | 1   | loss, pause  | ''                                  | pass    | pass
-        2 | 1   | pause        | {at: 1s, cut: {from: p1, to: p2}}   | pass    | pass
+        2 | 1   | pause        | {at: 1s, cut: {from: p1, to: p2}}   | vacuous | vacuous
         2 | 1   | crash        | ''                                  | vacuous | vacuous
         3 | 1   | crash        | ''                                  | vacuous | pass
         2 | {n} | loss         | ''                                  | fail    | fail
