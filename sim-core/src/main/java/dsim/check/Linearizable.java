@@ -6,11 +6,13 @@ import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -43,12 +45,23 @@ public final class Linearizable implements Expectation {
 
     private record Caller(Address node, long id) {}
 
+    /** Identifies a write across its attempts, each of which is a call of its own. */
+    private record Change(Address node, String key, Optional<String> value) {
+        Change(Call call) {
+            this(call.node(), call.key(), call.written());
+        }
+    }
+
     private final String name;
     private final Model model;
     private final List<Call> calls = new ArrayList<>();
     private final Map<String, List<Call>> callsByKey = new LinkedHashMap<>();
     private final Map<Caller, Call> open = new HashMap<>();
+    private final Set<Change> rejected = new HashSet<>();
     private long position;
+
+    /** The number of calls that repeat a rejected write. They do not count as further operations. */
+    private int retries;
 
     /** A result of a compare-and-set that was neither true nor false. */
     private Optional<String> unclearResult = Optional.empty();
@@ -70,20 +83,32 @@ public final class Linearizable implements Expectation {
             Call call = open.remove(caller);
             if (call != null && call.accepts(done.value())) {
                 call.end(position, event.timeNanos(), done.value());
+                rejected.remove(new Change(call));
             } else if (call != null) {
                 unclearResult = Optional.of(done.value().orElse("nothing"));
             }
         } else if (operation instanceof Operation.Failed) {
             // the call stays open, because the client may still get an answer from another server
-            Optional.ofNullable(open.get(caller)).ifPresent(call -> call.fail(position, event.timeNanos()));
+            Call call = open.get(caller);
+            if (call != null) {
+                call.fail(position, event.timeNanos());
+                rejected.add(new Change(call));
+            }
         } else {
             Call call = new Call(event.node(), operation, position, event.timeNanos());
             open.put(caller, call);
             calls.add(call);
+            if (call.written().isPresent() && rejected.remove(new Change(call))) {
+                retries++;
+            }
             callsByKey
                     .computeIfAbsent(model == Model.MAP ? call.key() : "", any -> new ArrayList<>())
                     .add(call);
         }
+    }
+
+    private int operationCount() {
+        return calls.size() - retries;
     }
 
     /** Whether no operation has begun. */
@@ -117,7 +142,7 @@ public final class Linearizable implements Expectation {
             return undecided(endNanos, "undecided: too many operations overlap for the search")
                     .advising("Write each value only once and avoid compare-and-set, so that no search is needed");
         }
-        long answered = calls.stream().filter(Call::isFinished).count();
+        long answered = calls.stream().filter(Call::isFinished).count() - retries;
         if (hasAnsweredRead() && !hasStoredValue()) {
             return Verdict.of(
                             name,
@@ -132,7 +157,7 @@ public final class Linearizable implements Expectation {
                 true,
                 new Judged(hasAnsweredRead() ? answered : 0, "operation"),
                 endNanos,
-                Numbers.grouped(answered) + " of " + Numbers.counted(calls.size(), "operation")
+                Numbers.grouped(answered) + " of " + Numbers.counted(operationCount(), "operation")
                         + (answered == 1 ? " was" : " were") + " answered"
                         + (hasAnsweredRead() ? "" : ", but no read"));
     }
@@ -169,7 +194,7 @@ public final class Linearizable implements Expectation {
         return new Verdict(
                 name,
                 false,
-                calls.size(),
+                operationCount(),
                 last.endNanos(),
                 last.node(),
                 "no order explains " + quoted.stream().map(Call::toString).collect(Collectors.joining(", "))
@@ -205,7 +230,7 @@ public final class Linearizable implements Expectation {
                 Optional.empty(),
                 ImmutableList.of(),
                 false,
-                Optional.of(new Judged(calls.size(), "operation")),
+                Optional.of(new Judged(operationCount(), "operation")),
                 Optional.empty(),
                 ImmutableList.of(),
                 "");

@@ -1,6 +1,7 @@
 package dsim.scenarios.program.watch;
 
 import static dsim.scenarios.program.watch.ScriptedNodes.assertOutcome;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.document.Status;
 import dsim.scenarios.run.RunResult;
@@ -33,7 +34,6 @@ class WatchIT {
         return new ScriptedNodes(directory).run(program, "count: " + nodes + ", watch: [" + rules + "]", rest);
     }
 
-    /** The client prints the steps, except that it sends the steps that begin with an arrow. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         put a, no, no, is ok, get, no, is a               | PASS
@@ -49,14 +49,29 @@ class WatchIT {
         is ready, put a, is ok, put b, is ok, get, is a   | FAIL
         """)
     void placesEachAnswer(String steps, Status expected) throws IOException {
-        assertOutcome(
-                expected,
-                run(
-                        UDP + "for step in '" + steps + "'.split(', ') * (n == 1):\n"
-                                + "    nap(1); udp.sendto(step.encode(), ('p2', 6002)) if step[0] == '>' else print(step)",
-                        2,
-                        "{line: 'put (.)', begin: put, value: $1}, {line: get, begin: get}, {line: 'is (.+)', end: $1}, {line: 'no', fail: true}",
-                        "expect: [{linearizable: register}]"));
+        assertOutcome(expected, runClient(steps));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        put a, > a, no, > a, no, > a, is ok, get, is a       | 2
+        put a, > a, no, > a, is ok, put a, is ok, get, is a  | 3
+        put a, > a, no, > a, get, is a                       | 1
+        """)
+    void countsARedirectedWriteOnce(String steps, long answered) throws IOException {
+        assertEquals(
+                answered,
+                runClient(steps).verdicts().get(0).judged().orElseThrow().count());
+    }
+
+    /** The client prints the steps, except that it sends the steps that begin with an arrow. */
+    private RunResult runClient(String steps) throws IOException {
+        return run(
+                UDP + "for step in '" + steps + "'.split(', ') * (n == 1):\n"
+                        + "    nap(1); udp.sendto(step.encode(), ('p2', 6002)) if step[0] == '>' else print(step)",
+                2,
+                "{line: 'put (.)', begin: put, value: $1}, {line: get, begin: get}, {line: 'is (.+)', end: $1}, {line: 'no', fail: true}",
+                "expect: [{linearizable: register}]");
     }
 
     /** Each step takes a second, and its number is its {@code op}. The node prints the second list of steps after a restart. */
