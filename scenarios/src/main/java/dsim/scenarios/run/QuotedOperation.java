@@ -90,7 +90,7 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return node() + " " + action() + " ("
                 + end.map(event -> outcome + " at "
                                 + RunReport.time(event.timeNanos()).replace(' ', '\u00a0'))
-                        .orElse("no answer")
+                        .orElse("no answer before the failure")
                 + ")";
     }
 

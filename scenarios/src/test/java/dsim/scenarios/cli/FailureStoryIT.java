@@ -59,7 +59,7 @@ class FailureStoryIT {
 
         Shell.Said said = lab.dsim("run s.yaml --details");
 
-        said.assertSays(1, "3.000 a writes B (no answer)", "7.000 a: ok A");
+        said.assertSays(1, "3.000 a writes B (no answer before the failure)", "7.000 a: ok A");
         assertFalse(said.out().contains("a: later"), said.out());
         lab.dsim("hunt s.yaml --seeds 1 --no-variations --details").assertSays(1, "stop: {at: 7.001s}");
     }
