@@ -71,8 +71,8 @@ final class TextTablePrinter {
         do {
             List<Integer> block = block(from);
             row(
-                    table.columns().stream()
-                            .map(column -> Value.of(column.heading()))
+                    IntStream.range(0, widths.length)
+                            .mapToObj(column -> Value.of(heading(column, block)))
                             .toList(),
                     block);
             int rows = table.rows().size();
@@ -88,6 +88,22 @@ final class TextTablePrinter {
                 text.gap();
             }
         } while (from < widths.length);
+    }
+
+    /** A column has no heading if all its cells are printed below their rows. */
+    private String heading(int column, List<Integer> block) {
+        boolean isEmpty = isBelow(column) && table.rows().stream().noneMatch(row -> fitsBeside(row, column, block));
+        return isEmpty ? "" : table.columns().get(column).heading();
+    }
+
+    /** Whether a cell that may move below its row fits into the line of the row. */
+    private boolean fitsBeside(List<Value> cells, int column, List<Integer> block) {
+        int width = block.stream()
+                .filter(each -> !isBelow(each) || each <= column)
+                .mapToInt(each -> INDENT.length()
+                        + (isBelow(each) ? PlainText.size(ValueText.shown(cells.get(each))) : widths[each]))
+                .sum();
+        return width <= text.width();
     }
 
     /** The columns of a block: the leading columns and as many others as fit, at least one. */
@@ -165,12 +181,11 @@ final class TextTablePrinter {
         for (int column : block) {
             if (isBelow(column)) {
                 String cell = ValueText.shown(cells.get(column));
-                boolean isWide = PlainText.size(line) + INDENT.length() + PlainText.size(cell) > text.width();
-                if (!isWide && below.isEmpty()) {
+                if (fitsBeside(cells, column, block)) {
                     line.append(INDENT).append(cell);
                 } else if (cells.get(column) instanceof Command) {
                     below.add(cell);
-                } else {
+                } else if (!cell.isEmpty()) {
                     below.addAll(PlainText.wrapped(cell, text.width() - BELOW.length()));
                 }
             }

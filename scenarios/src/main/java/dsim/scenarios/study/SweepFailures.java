@@ -2,6 +2,7 @@ package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimaps;
+import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Command;
 import dsim.document.Numbers;
@@ -9,7 +10,9 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.SweepReport.Run;
 import dsim.scenarios.trial.RunOutcome;
 import dsim.scenarios.trial.RunSummary;
@@ -31,6 +34,7 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
 
     private static final int LISTED_MAX = 10;
     private static final int SEEDS_MAX = 5;
+    private static final int REPEATED_EVENTS_MAX = 100_000;
 
     List<Section> sections(List<Run> runs, Status outcome) {
         List<Run> failures = runs.stream()
@@ -52,15 +56,27 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
         return warnings.isEmpty() ? Optional.empty() : Optional.of(new Paragraphs("runWarnings", "Warnings", warnings));
     }
 
-    /** The first failed run, or else the first vacuous one. */
-    Table first(List<Run> runs) {
-        return each(
-                runs.stream()
-                        .filter(run -> run.summary().outcome() != Status.PASS)
-                        .sorted(Comparator.comparing(run -> run.summary().countsAs()))
-                        .limit(1)
-                        .toList(),
-                "The first run that did not pass");
+    /** Adds the first failed run to an answer, or else the first vacuous run. */
+    Answer withFirst(Answer answer, List<Run> runs) {
+        Optional<Run> first = runs.stream()
+                .filter(run -> run.summary().outcome() != Status.PASS)
+                .min(Comparator.comparing(run -> run.summary().countsAs()));
+        Answer listed = answer.showing(each(first.stream().toList(), "The first run that did not pass"));
+        return first.map(run -> explanation(run.at().point().scenario(), run.summary()))
+                .filter(sentences -> !sentences.isEmpty())
+                .map(sentences -> listed.showing(new Paragraphs("", "In that run", sentences)))
+                .orElse(listed);
+    }
+
+    /** The sentences of the algorithms about a failed run. A summary lacks them, so the run is repeated if it is short. */
+    static ImmutableList<String> explanation(Scenario scenario, RunSummary run) {
+        boolean isShort = !scenario.hasPrograms()
+                && run.events() <= REPEATED_EVENTS_MAX
+                && run.failed().stream().noneMatch(failure -> failure.check().equals(ScenarioRun.NOT_STOPPED));
+        return run.outcome() == Status.FAIL && isShort
+                ? Answer.in(ScenarioRun.of(scenario.withSeed(run.seed())).sections())
+                        .sentences()
+                : ImmutableList.of();
     }
 
     /** How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0. */

@@ -242,7 +242,7 @@ public final class SweepReport {
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS
                 ? SweepFailures.warnings(runs()).map(answer::showing).orElse(answer)
-                : answer.showing(failures.first(runs()));
+                : failures.withFirst(answer, runs());
     }
 
     /** Names the first point at which random faults have left too few runs with evidence; empty if there is none. */
