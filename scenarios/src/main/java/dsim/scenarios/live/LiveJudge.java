@@ -88,7 +88,7 @@ final class LiveJudge {
         return new LiveResult(
                 hasDroppedPlan
                         ? DroppedPlan.excuse(result, !evaluator.roles().isEmpty(), () -> plan.simulated(registry))
-                        : UntestedChecks.excuseMetrics(result),
+                        : UntestedChecks.excuseMetrics(UntestedChecks.adviseMoreTime(result)),
                 end);
     }
 

@@ -1,11 +1,15 @@
 package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableList;
+import dsim.check.Trigger;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 
@@ -26,6 +30,27 @@ public final class UntestedChecks {
                 check -> haveAllStarted(result) && isUnknownMetric(result, check),
                 verdict -> verdict.advising("A live run has fewer metrics, so test it with 'dsim run'"
                         + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice())));
+    }
+
+    /** If the run ended before a planned fault, the checks that wait for a fault need more time, and not another fault. */
+    static RunResult adviseMoreTime(RunResult result) {
+        long lastFaultNanos = result.ledger().lines().stream()
+                .mapToLong(line -> line.entry().at().toNanos())
+                .max()
+                .orElse(0);
+        if (lastFaultNanos <= result.virtualNanos()) {
+            return result;
+        }
+        String advice = "Run for longer, because the run ended before the fault at " + RunReport.time(lastFaultNanos);
+        List<Verdict> verdicts = new ArrayList<>(result.verdicts());
+        for (int check = 0; check < result.scenario().claims().size(); check++) {
+            if (verdicts.get(check).isVacuous()
+                    && result.scenario().claims().get(check) instanceof ExpectationSpec.Eventually eventually
+                    && !eventually.after().equals(Trigger.CALM)) {
+                verdicts.set(check, verdicts.get(check).advising(advice));
+            }
+        }
+        return with(result, result.outcome(), ImmutableList.copyOf(verdicts));
     }
 
     static boolean isUnknownMetric(RunResult result, int check) {

@@ -21,6 +21,7 @@ import dsim.trace.TraceSink;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -215,5 +216,21 @@ class AsPlannedIT {
                 Lists.transform(
                         UnsupportedFaults.in(reading),
                         problem -> problem.place().line()));
+    }
+
+    @Test
+    void namesTheFaultThatARunWasTooShortFor() throws Exception {
+        LivePlan plan = LivePlan.of(LiveRuns.read("""
+            stop: {at: 999s}
+            nodes: {p: {run: bully, count: 2}}
+            faults: [{at: 900s, crash: p2}]
+            expect: [{eventually: leader-agreed, within: 9s, after: crash}]
+            """));
+        try (LiveRun run = LiveRun.open(plan.asPlanned(), LiveRuns.REGISTRY, Optional.empty(), "")) {
+            RunResult result = run.carryOut(Optional.of(Duration.ofMillis(100))).run();
+
+            assertEquals(Status.VACUOUS, result.outcome());
+            assertTrue(result.verdicts().get(0).advice().contains("900"), result.verdicts()::toString);
+        }
     }
 }
