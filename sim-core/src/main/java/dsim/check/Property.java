@@ -21,7 +21,7 @@ public final class Property {
         /** The line of output that the event was read from, which explanations quote; empty if there is none. */
         String line();
 
-        /** What the event is about. Events that can contradict each other, such as the decisions for one key, have the same topic. */
+        /** The subject of the event. Events that can contradict each other, such as the decisions for one key, have the same topic. */
         String topic();
 
         /** How the timeline of a failure tells the event after the name of its node, such as {@code decides red for 3}. */

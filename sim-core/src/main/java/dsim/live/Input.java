@@ -57,7 +57,7 @@ public sealed interface Input {
      */
     record Planned(Act act, int number) implements Input {
 
-        /** What the host does. */
+        /** The kinds of planned steps that the host carries out. */
         public enum Act {
             /** A client sends a request to the node. */
             REQUEST,

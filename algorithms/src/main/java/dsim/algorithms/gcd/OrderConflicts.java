@@ -52,7 +52,7 @@ final class OrderConflicts implements AdvisingObserver {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** What one member of this run has experienced. */
+    /** The signs of a conflict that one member has seen during this run. */
     private final class Symptoms {
 
         private final String name;
