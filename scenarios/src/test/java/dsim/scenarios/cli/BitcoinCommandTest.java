@@ -133,7 +133,16 @@ class BitcoinCommandTest {
         assertEquals(
                 report.get("block").get("hash").asString(),
                 report.get("next-block").get("previous").asString());
-        assertTrue(said.out().contains("nodes accept the tampered block"), said.out());
+        said.assertSays(0, "does not replace the original");
+
+        String next = said.out()
+                .substring(said.out().indexOf("--offline chain.blk"))
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        assertEquals(
+                "high-hash",
+                json(next).get("tampering").get("steps").get(1).get("reject").asString());
     }
 
     @Test

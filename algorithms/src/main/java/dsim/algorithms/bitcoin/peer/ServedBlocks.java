@@ -26,7 +26,7 @@ public enum ServedBlocks {
      * Heights 0 to 351 of a regtest chain without witness commitments, as in the first years; block 151 has 6 transactions.
      */
     REGTEST_PRESEGWIT(BitcoinNetwork.REGTEST, 351),
-    /** The chain {@link #REGTEST} with {@link MinedBlocks} up to height 10,000, so that each student number has a block. */
+    /** The transactions of {@link #REGTEST} in {@link MinedBlocks} up to height 10,000, so that each student number has a block. */
     REGTEST_EXTENDED(BitcoinNetwork.REGTEST, 10_000);
 
     private final BitcoinNetwork network;

@@ -38,7 +38,7 @@ final class BlockAnswer {
     /** Explains why a late block of regtest pays its miner nothing; empty for other outputs. */
     static String worthless(TxOut output, ChainContext context) {
         return output.value() == 0 && context.network().subsidy(context.height().orElse(0)) == 0
-                ? "The miner's reward has been halved to 0 by this height."
+                ? "The amount is 0 because the miner's reward has been halved to nothing by this height. A new payee still changes the hashes."
                 : "";
     }
 

@@ -8,6 +8,7 @@ import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.script.Payee;
+import dsim.algorithms.bitcoin.tamper.Redirection;
 import dsim.algorithms.bitcoin.tamper.Step;
 import java.util.Locale;
 import java.util.Optional;
@@ -70,9 +71,6 @@ public record BlockOptions(
     /** Student ids select one of so many heights. */
     private static final int HEIGHTS = 10_000;
 
-    /** A key hash of twenty bytes 0x11, for which no key is known. */
-    private static final Script UNSPENDABLE = Script.ofHex("76a914" + "11".repeat(20) + "88ac");
-
     public BlockOptions {
         if (height.isPresent() && suId.isPresent()) {
             throw new IllegalArgumentException("--height and --su-id cannot be combined");
@@ -104,7 +102,7 @@ public record BlockOptions(
      * @throws IllegalArgumentException if the text is invalid
      */
     Script payee(BitcoinNetwork of) {
-        return to.map(text -> Payee.parse(text, of)).orElse(UNSPENDABLE);
+        return to.map(text -> Payee.parse(text, of)).orElse(Redirection.UNSPENDABLE);
     }
 
     /**
@@ -119,8 +117,10 @@ public record BlockOptions(
         if (index.isPresent()) {
             throw new IllegalArgumentException("--index requires --offline FILE");
         } else if (submit && !of.hasTrivialWork() && !yesOnMain) {
-            throw new IllegalArgumentException("--submit sends an invalid block to nodes of " + of
-                    + ", which may ban this host: add --yes-on-main to confirm, or --network regtest");
+            throw new IllegalArgumentException(
+                    "--submit sends an invalid block. For a test node, such as 'dsim serve bitcoin --extend', add --network regtest."
+                            + " Nodes of " + of
+                            + " may ban this host; to send the block to them anyway, add --yes-on-main");
         }
         String nodes = peers.orElse(ImmutableList.of()).stream()
                 .map(peer -> "'" + address(peer, of).toString().replace("'", "''") + "'")
@@ -153,6 +153,19 @@ public record BlockOptions(
                 payee(of),
                 submit ? steps : "",
                 saveBlocks);
+    }
+
+    /** The arguments that select the same block and output again. */
+    ImmutableList<String> selection() {
+        ImmutableList.Builder<String> words = ImmutableList.builder();
+        network.ifPresent(it -> words.add("--network", it.toString()));
+        wantedHeight().ifPresent(it -> words.add("--height", Integer.toString(it)));
+        index.ifPresent(it -> words.add("--index", Integer.toString(it)));
+        tx.ifPresent(it -> words.add("--tx", Integer.toString(it)));
+        if (output != 0) {
+            words.add("--output", Integer.toString(output));
+        }
+        return words.build();
     }
 
     /** A name or an IP address of either version, with or without a port. */

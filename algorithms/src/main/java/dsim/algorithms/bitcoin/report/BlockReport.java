@@ -1,6 +1,5 @@
 package dsim.algorithms.bitcoin.report;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -28,10 +27,12 @@ import dsim.algorithms.bitcoin.validation.Coin;
 import dsim.algorithms.bitcoin.validation.Finding;
 import dsim.algorithms.bitcoin.validation.Finding.Result;
 import dsim.algorithms.bitcoin.validation.Reason;
+import dsim.algorithms.bitcoin.validation.Rule;
 import dsim.algorithms.bitcoin.validation.UncheckedRules;
 import dsim.algorithms.bitcoin.validation.Validation;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -66,6 +67,7 @@ final class BlockReport {
             ImmutableMap.of("version", 4, "previous block", 32, "merkle root", 32, "time", 4, "target", 4, "nonce", 4);
 
     private final BlockOptions options;
+    private final List<String> origin;
     private final Block block;
     private final ChainContext context;
     private final Validation validation;
@@ -74,7 +76,9 @@ final class BlockReport {
     private Optional<Table> reactions = Optional.empty();
     private ImmutableList<Section> source = ImmutableList.of();
 
-    BlockReport(BlockOptions options, Block block, ChainContext context) {
+    /** Creates a report. The origin consists of the arguments of {@code live bitcoin} that name the peer or the file. */
+    BlockReport(BlockOptions options, List<String> origin, Block block, ChainContext context) {
+        this.origin = origin;
         this.options = options;
         this.block = block;
         this.context = context;
@@ -138,14 +142,26 @@ final class BlockReport {
                 ? tampered.map(this::verdict).orElseGet(() -> "the block is valid" + unchecked(validation))
                 : "nodes reject this block: " + first(validation);
         sections.add(new DeprecatedFields(network(), coins).ofBlock(block, validation, tampered, next, summary));
-        sections.add(answer(tampered, summary));
+        Optional<Command> retry = tampered.filter(it -> validation.isValid() && it.isUndetected())
+                .flatMap(TamperedBlock::unluckyPayee)
+                .map(this::commandWith);
+        sections.add(answer(tampered, retry.isPresent()));
         return new Document(
                 title(),
                 validation.isValid() ? (tampered.isPresent() ? Status.NONE : Status.PASS) : Status.FAIL,
                 summary,
                 sections.build(),
                 Optional.empty(),
-                ImmutableList.of());
+                retry.map(ImmutableList::of).orElse(ImmutableList.of()));
+    }
+
+    private Command commandWith(Script payee) {
+        return new Command(ImmutableList.<String>builder()
+                .add("dsim", "live", "bitcoin")
+                .addAll(origin)
+                .addAll(options.selection())
+                .add("--to", payee.toString())
+                .build());
     }
 
     private String title() {
@@ -161,14 +177,16 @@ final class BlockReport {
 
     // ---- verdict
 
-    private Answer answer(Optional<TamperedBlock> tampered, String summary) {
-        String verdict = Ascii.toUpperCase(summary.charAt(0)) + summary.substring(1) + ".";
+    private Answer answer(Optional<TamperedBlock> tampered, boolean suggestsPayee) {
         if (tampered.isEmpty() || !validation.isValid()) {
             return Answer.of(BlockAnswer.origin(network())).showing(blockFacts(), shortTransactions());
         }
         TamperedBlock it = tampered.get();
         Redirection change = it.tampering().redirection();
         Answer answer = Answer.of(
+                it.isUndetected()
+                        ? "The tampered block does not replace the original: it has no more work, and any later block links to the original's hash."
+                        : "",
                 BlockAnswer.origin(network()),
                 "The original block is valid" + unchecked(validation) + ".",
                 "The change redirects "
@@ -177,10 +195,28 @@ final class BlockReport {
                 BlockAnswer.worthless(output(block, change), context),
                 BlockAnswer.beforeRepairs(it),
                 BlockAnswer.proofOfWork(it),
-                it.last().isValid() ? verdict : BlockAnswer.rejection(it.last()));
+                conclusion(it),
+                suggestsPayee
+                        ? "To see a rejection, run the next command. With its payee, the hash misses the target."
+                        : "");
         Answer shown = answer.showing(
                 Facts.of("", "", new Fact("", "hash", block.hash())), shortTransactions(), beforeAndAfter(it));
-        return reactions.map(shown::showing).orElse(shown);
+        Answer whole = reactions.map(shown::showing).orElse(shown);
+        return it.isUndetected() ? whole.leadingWith(1) : whole;
+    }
+
+    private String conclusion(TamperedBlock it) {
+        if (it.tampering().changesNothing()) {
+            return "The block is unchanged: the output already has this payee.";
+        } else if (!it.last().isValid()) {
+            return BlockAnswer.rejection(it.last());
+        } else if (context.height().orElse(-1) == 0) {
+            return "Nodes still refuse it, because block 0 is built into every node.";
+        }
+        return (it.tampering().redirection().isOfCoinbase()
+                        ? "No signature covers the outputs of a coinbase, so nodes may keep the block on a side branch"
+                        : "No violation was found in the tampered block")
+                + newlyUnchecked(it.last()) + ".";
     }
 
     private Table shortTransactions() {
@@ -205,8 +241,8 @@ final class BlockReport {
             return "nodes reject the tampered block: " + first(it.last())
                     + (others == 0 ? "" : "; and " + others + " further " + (others == 1 ? "reason" : "reasons"));
         } else if (it.tampering().redirection().isOfCoinbase()) {
-            return "nodes accept the tampered block: no signature covers the outputs of a coinbase, and the proof of"
-                    + " work is valid. But no later block links to it" + unchecked(it.last());
+            return "the tampered block is valid by itself, but does not replace the original: no later block links to it"
+                    + newlyUnchecked(it.last());
         }
         return "no violation found in the tampered block" + unchecked(it.last());
     }
@@ -216,10 +252,18 @@ final class BlockReport {
         return first.rejectName() + ", " + first.evidence();
     }
 
+    /** The unchecked rules of a tampered block, unless the report already lists the same rules for the original. */
+    private String newlyUnchecked(Validation tampered) {
+        String rules = unchecked(tampered);
+        return rules.equals(unchecked(validation)) ? "" : rules;
+    }
+
     private String unchecked(Validation validation) {
         Stream<String> open = validation.findings().stream()
                 .filter(finding -> finding.result() == Result.NOT_CHECKED || finding.result() == Result.PASSED_IN_PART)
-                .map(finding -> finding.rule().title()
+                .map(finding -> (finding.rule() == Rule.NEW_OUTPUTS
+                                ? "whether it repeats an earlier transaction"
+                                : finding.rule().title())
                         + (finding.result() == Result.PASSED_IN_PART ? " in part" : "")
                         + " (" + finding.evidence() + ")");
         String rules =
@@ -290,7 +334,8 @@ final class BlockReport {
                     header.merkleRoot().equals(variant.block().merkleTree().root()),
                     header.hasProofOfWork(),
                     reasons.isEmpty()
-                            ? "no violation found" + unchecked(it.validations().get(i))
+                            ? "no violation found"
+                                    + newlyUnchecked(it.validations().get(i))
                             : reasons.get(0).evidence());
         }
         return table.build();

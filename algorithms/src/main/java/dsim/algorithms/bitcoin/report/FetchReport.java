@@ -224,11 +224,12 @@ public final class FetchReport implements AdvisingObserver {
         if (options.saveBlocks()) {
             return saved.verified().map(SavedBlocks::save);
         }
-        return fetched.map(block -> new BlockReport(options, block.block(), context(block))
-                .next(block.next())
-                .reactions(reactions.build())
-                .source(source(block))
-                .document(progress));
+        return fetched.map(
+                block -> new BlockReport(options, List.of(block.peer().toString()), block.block(), context(block))
+                        .next(block.next())
+                        .reactions(reactions.build())
+                        .source(source(block))
+                        .document(progress));
     }
 
     @Override

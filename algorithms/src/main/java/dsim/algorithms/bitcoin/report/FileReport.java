@@ -8,6 +8,7 @@ import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.codec.MalformedMessageException;
 import dsim.document.Document;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -41,7 +42,11 @@ public final class FileReport {
             }
             FileChain chain = FileChain.of(blocks, options.network());
             int index = index(chain, options);
-            return new BlockReport(options, chain.block(index), chain.context(index, options.wantedHeight()))
+            return new BlockReport(
+                            options,
+                            List.of("--offline", file.name()),
+                            chain.block(index),
+                            chain.context(index, options.wantedHeight()))
                     .next(chain.next(index))
                     .document(progress);
         } catch (MalformedMessageException e) {

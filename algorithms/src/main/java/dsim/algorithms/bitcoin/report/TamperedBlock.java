@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.ProgressListener;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
+import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.algorithms.bitcoin.tamper.Redirection;
 import dsim.algorithms.bitcoin.tamper.Tampering;
@@ -11,6 +12,8 @@ import dsim.algorithms.bitcoin.validation.ChainContext;
 import dsim.algorithms.bitcoin.validation.Validation;
 import java.math.BigInteger;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A tampered block and its validation.
@@ -73,6 +76,26 @@ record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations,
         BlockHeader original = tampering.original().header();
         BlockHeader changed = tampering.last().block().header();
         return !changed.equals(original) && changed.nonce() == original.nonce() && changed.hasProofOfWork();
+    }
+
+    /** Another payee for the same output, with which the block's hash misses the target. */
+    Optional<Script> unluckyPayee() {
+        Redirection change = tampering.redirection();
+        return IntStream.rangeClosed(0x12, 0xff)
+                .mapToObj(filler ->
+                        Script.ofHex("76a914" + Integer.toHexString(filler).repeat(20) + "88ac"))
+                .filter(payee -> !Tampering.of(
+                                tampering.original(), new Redirection(change.transaction(), change.output(), payee))
+                        .last()
+                        .block()
+                        .header()
+                        .hasProofOfWork())
+                .findFirst();
+    }
+
+    /** Whether the block has changed, and still breaks no rule that could be checked. */
+    boolean isUndetected() {
+        return !tampering.changesNothing() && last().isValid();
     }
 
     /** The validation of the variant with the most corrections. */

@@ -16,6 +16,9 @@ import java.util.OptionalInt;
  */
 public record Redirection(int transaction, int output, Script script) {
 
+    /** The default payee: a key hash of twenty bytes 0x11, for which no key is known. */
+    public static final Script UNSPENDABLE = Script.ofHex("76a914" + "11".repeat(20) + "88ac");
+
     /** By default the transaction is the first one after the coinbase, or the coinbase if it is the only one. */
     public static Redirection of(Block block, OptionalInt transaction, int output, Script script) {
         return new Redirection(transaction.orElse(isCoinbaseAlone(block) ? 0 : 1), output, script);

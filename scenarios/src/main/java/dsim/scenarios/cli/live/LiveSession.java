@@ -314,7 +314,7 @@ final class LiveSession {
 
     private Optional<Document> ownReport(Interruption interruption) {
         try (Percent percent = new Percent(console, "percent", 100)) {
-            return observer.report(percent.listener(interruption));
+            return observer.report(percent.listener(interruption)).map(this::withLauncher);
         }
     }
 
@@ -340,5 +340,15 @@ final class LiveSession {
         files.print(console, report);
         files.write(report);
         return ExitCode.of(report.status());
+    }
+
+    /** An algorithm suggests commands that begin with {@code dsim}. Replaces that word by the way in which the user starts dsim. */
+    Document withLauncher(Document report) {
+        return report.withNext(report.next().stream()
+                .map(command -> command.words().indexOf("dsim") == 0
+                        ? console.call()
+                                .with(command.words().subList(1, command.words().size()))
+                        : command)
+                .toList());
     }
 }
