@@ -231,6 +231,16 @@ public final class Scope {
         return Iterables.any(nodes, contacts::contains);
     }
 
+    /** The node to suggest in an error message: the first node that runs a server, or else a placeholder. */
+    String likelyServer() {
+        return groups.values().stream()
+                .filter(group -> group.algorithm().filter(Algorithm::isServer).isPresent())
+                .flatMap(group -> group.nodes().stream())
+                .map(Address::host)
+                .findFirst()
+                .orElse("NODE");
+    }
+
     /** The known algorithms of all groups. */
     public ImmutableSet<Algorithm<?, ?, ?>> algorithms() {
         return groups.values().stream()

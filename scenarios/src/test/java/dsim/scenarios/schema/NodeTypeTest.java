@@ -90,7 +90,8 @@ class NodeTypeTest {
         String report = VIRTUAL.read("calls.yaml", "{stop: {at: 1s}, nodes: {c: {run: caller}}}")
                 .problemReport();
 
-        assertTrue(report.startsWith("default of 'peer' of caller: 1 problem\n"), report);
+        assertTrue(report.startsWith("calls.yaml"), report);
+        assertTrue(report.contains("{peer:"), report);
     }
 
     @ParameterizedTest
