@@ -16,6 +16,11 @@ final class ClockAverage {
      * @param offsets how far each clock is ahead of the master's; at least one
      */
     static Duration of(Collection<Duration> offsets, Duration gamma) {
+        return mean(included(offsets, gamma));
+    }
+
+    /** The offsets that count for the average, in ascending order. */
+    static ImmutableList<Duration> included(Collection<Duration> offsets, Duration gamma) {
         ImmutableList<Duration> sorted = ImmutableList.sortedCopyOf(offsets);
         ImmutableList<Duration> largest = ImmutableList.of();
         int end = 0;
@@ -28,7 +33,7 @@ final class ClockAverage {
                 largest = sorted.subList(start, end);
             }
         }
-        return mean(largest);
+        return largest;
     }
 
     static Duration mean(Collection<Duration> offsets) {

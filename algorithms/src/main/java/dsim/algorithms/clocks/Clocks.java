@@ -79,6 +79,7 @@ public final class Clocks implements AlgorithmProvider {
                 .summary("clock synchronization without a time source: a master averages (Gusella, Zatti 1989)")
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, BerkeleyNode.Config::maxDrift))
+                .report("outliers", run -> new Outliers(run.config().gamma()))
                 .role("master", "the node that polls the others", Masters::new)
                 .check("one-master", "one live node polls the others. The check is never vacuous", run -> new Masters())
                 .narrator(ClockNarration.SENTENCES)
