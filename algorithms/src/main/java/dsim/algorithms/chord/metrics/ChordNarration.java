@@ -64,10 +64,12 @@ public final class ChordNarration {
                                 + linked.predecessor()
                                         .map(peer -> "predecessor " + name(peer))
                                         .orElse("no predecessor yet")
-                                + " and successors "
-                                + names(linked.successors().stream()
-                                        .limit(SHOWN)
-                                        .toList()));
+                                + (linked.successors().equals(List.of(linked.self()))
+                                        ? " and is its own successor"
+                                        : " and successors "
+                                                + names(linked.successors().stream()
+                                                        .limit(SHOWN)
+                                                        .toList())));
     }
 
     private static String result(Answered answered) {
