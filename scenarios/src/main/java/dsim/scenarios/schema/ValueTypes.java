@@ -263,12 +263,10 @@ public final class ValueTypes {
 
     private static boolean truth(String text) {
         return switch (text) {
-            case "true" -> true;
-            case "false" -> false;
-            case "yes", "on", "True" ->
-                throw new IllegalArgumentException("expected 'true' or 'false'. Did you mean 'true'?");
-            case "no", "off", "False" ->
-                throw new IllegalArgumentException("expected 'true' or 'false'. Did you mean 'false'?");
+            case "true", "True", "TRUE" -> true;
+            case "false", "False", "FALSE" -> false;
+            case "yes", "on" -> throw new IllegalArgumentException("expected 'true' or 'false'. Did you mean 'true'?");
+            case "no", "off" -> throw new IllegalArgumentException("expected 'true' or 'false'. Did you mean 'false'?");
             default -> throw new IllegalArgumentException("expected 'true' or 'false', found '" + text + "'");
         };
     }

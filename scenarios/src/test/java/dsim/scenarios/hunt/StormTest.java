@@ -184,6 +184,13 @@ class StormTest {
         assertEquals(Status.PASS, ScenarioRun.evaluate(scenario).outcome());
     }
 
+    @ParameterizedTest
+    @CsvSource({"True, true", "TRUE, true", "False, false", "FALSE, false"})
+    void readsEverySpellingThatYamlHasForItsSwitch(String word, boolean isStorm) {
+        assertEquals(
+                isStorm, Scenario.parse(BULLY + "chaos: {storm: " + word + "}}").hasStorm());
+    }
+
     @Test
     void countsWhatHappenedInATypicalRun() {
         assertEquals(
