@@ -126,7 +126,9 @@ public final class Memory {
 
     @Hook(at = BODY, of = "java/lang/Runtime.totalMemory")
     public static long totalMemory() {
-        return Edition.has(Behaviour.HEAP_LIMIT) ? Math.min(HEAP_BYTES, Runtime.getRuntime().maxMemory()) : HEAP_BYTES;
+        return Edition.has(Behaviour.HEAP_LIMIT)
+                ? Math.min(HEAP_BYTES, Runtime.getRuntime().maxMemory())
+                : HEAP_BYTES;
     }
 
     @Hook(at = BODY, of = "java/lang/Runtime.freeMemory")

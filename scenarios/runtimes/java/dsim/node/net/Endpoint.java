@@ -124,14 +124,18 @@ public abstract class Endpoint extends Descriptor {
     final void onBuffersChanged() {
         Object send = options.getOrDefault(StandardSocketOptions.SO_SNDBUF, 0);
         Object receive = options.getOrDefault(StandardSocketOptions.SO_RCVBUF, 0);
-        if (number != 0 && !(send.equals(0) && receive.equals(0)) && (Edition.has(Behaviour.LINUX_RECEIVE_BUFFERS) || this instanceof TcpSocket)) {
+        if (number != 0
+                && !(send.equals(0) && receive.equals(0))
+                && (Edition.has(Behaviour.LINUX_RECEIVE_BUFFERS) || this instanceof TcpSocket)) {
             Channel.send("buffers", number, send, receive);
         }
     }
 
     /** Tells dsim the options of keep-alive, if the socket is bound and the program has turned it on or off. */
     final void onKeepAliveChanged() {
-        if (Edition.has(Behaviour.TCP_KEEP_ALIVE) && number != 0 && !option("SO_KEEPALIVE").equals(0)) {
+        if (Edition.has(Behaviour.TCP_KEEP_ALIVE)
+                && number != 0
+                && !option("SO_KEEPALIVE").equals(0)) {
             Channel.send(
                     "keepalive",
                     number,

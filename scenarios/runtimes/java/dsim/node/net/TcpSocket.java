@@ -159,7 +159,11 @@ final class TcpSocket extends Endpoint implements Waits.RemoteCall {
     @Override
     int write(byte[] bytes) throws IOException {
         int written = writePart(bytes);
-        while (isBlocking && Edition.has(Behaviour.COMPLETE_BLOCKING_WRITES) && written > 0 && written < bytes.length && !isClosing) {
+        while (isBlocking
+                && Edition.has(Behaviour.COMPLETE_BLOCKING_WRITES)
+                && written > 0
+                && written < bytes.length
+                && !isClosing) {
             written += Math.max(
                     0, writePart(Arrays.copyOfRange(bytes, written, Math.min(bytes.length, written + WRITE_MAX))));
         }

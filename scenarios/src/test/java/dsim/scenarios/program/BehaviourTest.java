@@ -20,11 +20,14 @@ class BehaviourTest {
         Pattern question = Pattern.compile("edition\\.has\\(\"(.*?)\"\\)");
         List<String> asked = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("runtimes/python"))) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".py")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".py")).toList()) {
                 question.matcher(Files.readString(file)).results().forEach(match -> asked.add(match.group(1)));
             }
         }
 
-        assertThat(asked).isNotEmpty().isSubsetOf(Stream.of(Behaviour.values()).map(Behaviour::name).toList());
+        assertThat(asked)
+                .isNotEmpty()
+                .isSubsetOf(Stream.of(Behaviour.values()).map(Behaviour::name).toList());
     }
 }

@@ -8,7 +8,6 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.NotStartedException;
-import dsim.scenarios.program.ProgramSettings.Edition;
 import dsim.sim.socket.ProgramException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -72,8 +72,8 @@ public final class ProgramRewriter {
         new ClassReader(bytes).accept(type, 0);
         if (edition.has(Behaviour.KEPT_SERIAL_VERSIONS)) {
             SerialVersions.keep(type, classes);
-}
-if (edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS)) {
+        }
+        if (edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS)) {
             initializers.bridgeReferences(type);
         }
         HookInserter hooks = new HookInserter(rules, type, Hook.PROGRAMS, classes);
@@ -89,7 +89,10 @@ if (edition.has(Behaviour.GUARDED_LIBRARY_INITIALIZERS)) {
             if (edition.has(Behaviour.SEEDED_IDENTITY_HASHES)) {
                 IdentityHashes.insert(method);
             }
-            if (edition.has(Behaviour.HEAP_LIMIT) && isOwn && method.name.equals("main") && method.instructions.size() > 0) {
+            if (edition.has(Behaviour.HEAP_LIMIT)
+                    && isOwn
+                    && method.name.equals("main")
+                    && method.instructions.size() > 0) {
                 watchMemory(type, method);
             }
             loops.forEach((head, work) -> charge(method.instructions, head, work));
