@@ -133,12 +133,12 @@ class OneNetworkIT {
 
         said.assertSays(
                 0,
-                "p.py:3: the socket option TCP_USER_TIMEOUT",
                 "p.py:3: the socket option TCP_CORK",
                 "p.py:4: the socket option SO_RCVLOWAT",
                 "p.py:7: the socket option SO_LINGER",
                 "Main.java:2: the socket option SO_LINGER");
-        assertThat(said.out()).doesNotContain("NODELAY", "KEEPALIVE", "REUSEADDR", "KEEPIDLE", "KEEPCOUNT");
+        assertThat(said.out())
+                .doesNotContain("NODELAY", "KEEPALIVE", "REUSEADDR", "KEEPIDLE", "KEEPCOUNT", "USER_TIMEOUT");
     }
 
     @Test
