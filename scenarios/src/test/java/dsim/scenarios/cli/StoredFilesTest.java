@@ -40,6 +40,7 @@ class StoredFilesTest {
     private static final String FIFTH = "0.4.0";
     private static final String SIXTH = "0.5.0";
     private static final String SEVENTH = "0.6.0";
+    private static final String EIGHTH = "0.7.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -50,7 +51,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -99,7 +100,13 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {"three", "three/events.jsonl", "as-planned.rec", "storm"})
+    void ofTheEighthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", EIGHTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -109,7 +116,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
