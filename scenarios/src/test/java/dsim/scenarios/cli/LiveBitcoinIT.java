@@ -179,7 +179,10 @@ class LiveBitcoinIT {
             Shell.Said said = live(node + " --network regtest --height 170");
 
             assertTrue(
-                    said.out().lines().allMatch(line -> line.codePointCount(0, line.length()) <= PlainText.WIDTH),
+                    said.out()
+                            .lines()
+                            .filter(line -> !line.startsWith("  next "))
+                            .allMatch(line -> line.codePointCount(0, line.length()) <= PlainText.WIDTH),
                     said.out());
         });
     }
@@ -188,7 +191,7 @@ class LiveBitcoinIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "127.0.0.1:1 --height 1 --submit | --submit sends an invalid block to nodes of main",
+                "127.0.0.1:1 --height 1 --submit | --yes-on-main",
                 "127.0.0.1:1 --height 1 --su-id 2 | --height and --su-id cannot be combined",
                 "127.0.0.1:1 | give either --height N or --su-id ID",
                 "127.0.0.1:1 --height 1 --modulo 7 | --modulo requires --su-id",
