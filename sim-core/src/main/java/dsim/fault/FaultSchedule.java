@@ -20,7 +20,7 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
      * @param lasting its duration; empty: until the end of the run, or none
      * @param mayBeIdle whether the run is valid if the fault has no effect
      * @param text the fault as written in a scenario, beginning with its {@linkplain FaultKind#toString() kind}. It is the subject
-     *     of the fault's events, and triggers recognise the kind by it
+     *     of the fault's events
      * @param when if present, the fault begins just after the step in which this first holds, and {@code at} is the earliest time
      */
     public record Entry(

@@ -43,7 +43,7 @@ record StormDefaults(ImmutableList<Group> groups, ImmutableList<ExpectationSpec>
     }
 
     static boolean actsOnNodes(Chaos.Kind kind) {
-        return FaultKind.valueOf(kind.name()).scope() == FaultKind.Scope.NODES;
+        return kind.faultKind().scope() == FaultKind.Scope.NODES;
     }
 
     static Range<Duration> lasting(Duration window) {

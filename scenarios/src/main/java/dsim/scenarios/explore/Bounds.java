@@ -71,15 +71,20 @@ public record Bounds(
             kinds.add(Kind.LOSS);
         }
         for (Chaos.Kind kind : scenario.chaos().get().kinds()) {
-            switch (kind) {
-                case CRASH -> kinds.add(Kind.CRASH);
-                case PAUSE -> kinds.add(Kind.PAUSE);
-                case SLOW -> kinds.add(Kind.SLOW);
-                case CUT, PARTITION, LOSS -> kinds.add(Kind.LOSS);
-                case DUPLICATE, CLOCK, POWER_LOSS, REORDER -> {}
-            }
+            counterpartOf(kind).ifPresent(kinds::add);
         }
         return kinds;
+    }
+
+    /** The deviation that stands for a kind of random fault; empty if the search cannot place such a fault. */
+    private static Optional<Kind> counterpartOf(Chaos.Kind kind) {
+        return switch (kind) {
+            case CRASH -> Optional.of(Kind.CRASH);
+            case PAUSE -> Optional.of(Kind.PAUSE);
+            case SLOW -> Optional.of(Kind.SLOW);
+            case CUT, PARTITION, LOSS -> Optional.of(Kind.LOSS);
+            case DUPLICATE, CLOCK, POWER_LOSS, REORDER -> Optional.empty();
+        };
     }
 
     boolean has(Kind kind) {

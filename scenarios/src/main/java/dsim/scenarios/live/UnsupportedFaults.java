@@ -1,7 +1,6 @@
 package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
@@ -15,8 +14,6 @@ import java.util.Comparator;
 
 /** Finds the faults of a scenario that a live run cannot inject. */
 public final class UnsupportedFaults {
-
-    private static final ImmutableSet<Chaos.Kind> SUPPORTED_CHAOS = ImmutableSet.of(Chaos.Kind.CRASH, Chaos.Kind.PAUSE);
 
     private UnsupportedFaults() {}
 
@@ -37,7 +34,8 @@ public final class UnsupportedFaults {
         }
         if (reading.orThrow()
                 .chaos()
-                .filter(chaos -> !SUPPORTED_CHAOS.containsAll(chaos.kinds()))
+                .filter(chaos ->
+                        !chaos.kinds().stream().map(Chaos.Kind::faultKind).allMatch(PlanRunner.KINDS::contains))
                 .isPresent()) {
             Tree chaos = reading.draft().orElseThrow().get("chaos").orElseThrow();
             problems.add(at(chaos.place(), "cannot inject all these random faults. Write 'kinds: [crash, pause]'"));

@@ -74,7 +74,7 @@ final class Storm {
         double fastest = Math.max(windowNanos / REPETITIONS_MAX, 2 * shortest);
         double slowest = Math.max(windowNanos / REPETITIONS_MIN, longest < windowNanos ? longest : 0);
         double pace = logUniform(rng, fastest, Math.max(fastest, slowest));
-        boolean isBrief = (kind == Kind.CRASH || kind == Kind.POWER_LOSS) && rng.chance(0.5);
+        boolean isBrief = kind.faultKind().takesDown() && rng.chance(0.5);
         double typical = isBrief ? BRIEF_NANOS : pace * logUniform(rng, 0.2, 0.8);
         double lastStart = windowNanos - shortest;
         ImmutableList.Builder<Entry> entries = ImmutableList.builder();
