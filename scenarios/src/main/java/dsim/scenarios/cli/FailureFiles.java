@@ -18,13 +18,17 @@ import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.hunt.EventColumns;
 import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.hunt.FailureReport;
+import dsim.scenarios.hunt.RelevantVariations;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.hunt.Shrinker.Failing;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.program.StalledException;
+import dsim.scenarios.program.Variation;
+import dsim.trace.TraceSink;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -145,10 +149,13 @@ final class FailureFiles {
                             .flatMap(Function.identity())
                             .map(passing -> write(name + "-passes.yaml", passing.text()));
             EventColumns events = new EventColumns(failing.result(), failing.failure());
-            return reporting(() -> page(events))
+            RelevantVariations relevant = new RelevantVariations();
+            // Shrinking leaves only the variations that the failure needs.
+            Predicate<Variation> mayMatter = variation -> !noShrink || relevant.contains(variation);
+            return reporting(() -> page(events, relevant))
                     .map(page -> write(name + ".html", page))
-                    .flatMap(page -> reporting(
-                            () -> FailureReport.sections(failing, file.toString(), neighbour, events.lines())));
+                    .flatMap(page -> reporting(() ->
+                            FailureReport.sections(failing, file.toString(), neighbour, events.lines(), mayMatter)));
         }
 
         private <T> Optional<T> reporting(Supplier<T> stage) {
@@ -160,10 +167,10 @@ final class FailureFiles {
             return path;
         }
 
-        /** The HTML report of the scenario that has been written. Its run also fills the table of events. */
-        private String page(EventColumns events) {
+        /** The HTML report of the scenario that has been written. The listeners follow its run. */
+        private String page(TraceSink... listeners) {
             ParseResult reading = new ScenarioSource(console).read(file.toString(), Overrides.none());
-            Document page = DrawnRun.of(reading.orThrow(), events)
+            Document page = DrawnRun.of(reading.orThrow(), listeners)
                     .report()
                     .next(console.call().with("run", file.toString()))
                     .document();

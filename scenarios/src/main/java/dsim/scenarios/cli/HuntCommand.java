@@ -19,13 +19,14 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.FaultWindow;
 import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
+import dsim.scenarios.hunt.RelevantVariations;
 import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.hunt.SeedSearch;
 import dsim.scenarios.hunt.Shrinker;
-import dsim.scenarios.hunt.ThreadUse;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
+import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.SwitchScopes;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunExecutor;
@@ -137,11 +138,11 @@ final class HuntCommand implements Callable<Integer> {
         Optional<Shrinker.Failing> repeated = failing.flatMap(first -> stages.call(
                         () -> "repeating seed " + first.seed(), () -> Shrinker.repeated(draft, first, "hunt")))
                 .flatMap(Function.identity());
-        ThreadUse threads = new ThreadUse();
+        RelevantVariations relevant = new RelevantVariations();
         Optional<String> difference = stages.call(
                         () -> "repeating seeds",
                         () -> Repetition.difference(
-                                seedSearch, repeated.map(Shrinker.Failing::result), interruption, threads))
+                                seedSearch, repeated.map(Shrinker.Failing::result), interruption, relevant))
                 .flatMap(Function.identity());
         boolean isClean = failing.isEmpty() && !interruption.isWanted();
         Optional<String> miss = isClean
@@ -163,7 +164,7 @@ final class HuntCommand implements Callable<Integer> {
                                 .flatMap(Optional::stream)
                                 .collect(ImmutableList.toImmutableList()),
                         result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of(),
-                        threads.isConcurrent())
+                        relevant.contains(Variation.SWITCHES))
                 .document(written.sections(), interruption.isWanted())
                 .withNext(hasPassed && !scenario.hasStorm() ? ImmutableList.of(withStorm()) : written.next());
     }

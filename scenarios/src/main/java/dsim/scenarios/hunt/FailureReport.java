@@ -9,10 +9,12 @@ import dsim.document.Section;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The part of a report that shows a failing scenario. */
 public final class FailureReport {
@@ -57,20 +59,25 @@ public final class FailureReport {
      * @param neighbour the file with the scenario that passes without the last fault
      */
     public static ImmutableList<Section> sections(Shrinker.Failing smallest, String file, Optional<String> neighbour) {
-        return sections(smallest, file, neighbour, EventColumns.of(smallest.result(), smallest.failure()));
+        return sections(smallest, file, neighbour, EventColumns.of(smallest.result(), smallest.failure()), any -> true);
     }
 
-    /** Builds the sections without another run, for a caller that has the {@linkplain EventColumns#lines events} already. */
+    /**
+     * Builds the sections without another run, for a caller that has the {@linkplain EventColumns#lines events} already.
+     *
+     * @param mayMatter chooses the variations that the short answer explains
+     */
     public static ImmutableList<Section> sections(
-            Shrinker.Failing smallest, String file, Optional<String> neighbour, ImmutableList<String> events) {
+            Shrinker.Failing smallest,
+            String file,
+            Optional<String> neighbour,
+            ImmutableList<String> events,
+            Predicate<Variation> mayMatter) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
         sections.add(facts(failure)).addAll(FailureStory.in(smallest.result()));
-        ImmutableList<String> variations = Variations.explained(smallest);
-        if (!variations.isEmpty()) {
-            Section varying = new Paragraphs("variations", "What varies in the failing scenario", variations);
-            sections.add(varying, Answer.of().showing(varying));
-        }
+        variations(smallest, any -> true).ifPresent(sections::add);
+        variations(smallest, mayMatter).map(Answer.of()::showing).ifPresent(sections::add);
         sections.add(listing(smallest.draft(), file));
         neighbour.ifPresent(passing -> sections.add(new Paragraphs(
                 "neighbour",
@@ -96,6 +103,13 @@ public final class FailureReport {
         }
         sections.add(new Listing("test", "As a test", test(smallest, file)));
         return sections.add(answer(smallest, file)).build();
+    }
+
+    private static Optional<Section> variations(Shrinker.Failing smallest, Predicate<Variation> isChosen) {
+        ImmutableList<String> sentences = Variations.explained(smallest, isChosen);
+        return sentences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Paragraphs("variations", "What varies in the failing scenario", sentences));
     }
 
     private static Answer answer(Shrinker.Failing smallest, String file) {

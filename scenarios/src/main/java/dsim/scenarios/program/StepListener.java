@@ -3,6 +3,7 @@ package dsim.scenarios.program;
 import dsim.actor.Address;
 import dsim.trace.TraceSink;
 import java.util.List;
+import java.util.Set;
 
 /** A listener of a run that also follows the steps of programs. A program that only sleeps and computes causes no trace event. */
 public interface StepListener extends TraceSink {
@@ -20,8 +21,8 @@ public interface StepListener extends TraceSink {
     /** Called when a program with so many threads is interrupted between two steps. */
     default void onPreemption(Address node, int threads) {}
 
-    /** Called when a process first has several threads, or waits for several sockets. */
-    default void onConcurrency() {}
+    /** Called after the run, with the variations that could have changed it. */
+    default void onRelevant(Set<Variation> variations) {}
 
     /** Called before a program reports a syntax error that a later version of its language would not find. */
     default void onNewerSyntax(Address node) {}

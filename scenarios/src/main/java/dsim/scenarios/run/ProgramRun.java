@@ -91,8 +91,10 @@ final class ProgramRun implements TraceSink {
             Programs.Findings findings = programs.findings();
             RunResult completed = run.completed(result, findings);
             Iterables.filter(listeners, Duty.Listener.class).forEach(listener -> listener.onDuties(run.duties));
-            Iterables.filter(listeners, StepListener.class)
-                    .forEach(listener -> listener.onIdleRules(findings.idleRules()));
+            for (StepListener listener : Iterables.filter(listeners, StepListener.class)) {
+                listener.onIdleRules(findings.idleRules());
+                listener.onRelevant(findings.relevant());
+            }
             return completed;
         }
     }

@@ -1,6 +1,7 @@
 package dsim.scenarios.program;
 
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.python.Interpreter;
@@ -35,12 +36,15 @@ public record ProgramLab(Path directory) {
         return this;
     }
 
-    /** Reads a scenario that lasts 30 s. */
     public Scenario scenario(String yaml) throws IOException {
+        return read(yaml).orThrow();
+    }
+
+    /** Reads a scenario that lasts 30 s. */
+    public ParseResult read(String yaml) throws IOException {
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 30s}\n" + yaml);
         return new ScenarioReader(AlgorithmRegistry.ofClassPath())
-                .read("s.yaml", ResourceLoader.folder(directory), Overrides.none())
-                .orThrow();
+                .read("s.yaml", ResourceLoader.folder(directory), Overrides.none());
     }
 
     public Ran run(String yaml) throws IOException {
