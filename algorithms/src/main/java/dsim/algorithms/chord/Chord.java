@@ -107,6 +107,9 @@ public final class Chord implements AlgorithmProvider {
                 .assumes("fewer neighbours than successors, and than replicas, fail at the same time")
                 .assumes("a failed member returns only after others have closed the ring without it; otherwise its"
                         + " entries are lost")
+                .assumes(
+                        "answers arrive within answer-within; a member whose answers are late or lost counts as failed")
+                .assumes("the network is not partitioned: each side may form a ring, and two rings never merge")
                 .transport(config -> config.format().messages())
                 .action(
                         "lookup",
