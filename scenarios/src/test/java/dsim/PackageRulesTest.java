@@ -54,6 +54,7 @@ class PackageRulesTest {
             "dsim.algorithm..",
             "dsim.reports.stats..",
             "dsim.reports.table..",
+            "dsim.reports.wording..",
             "dsim.reports.chart..");
 
     /** The packages that reports may use. */

@@ -9,6 +9,7 @@ import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.TailLaw;
 import dsim.reports.stats.Tally;
+import dsim.reports.wording.PValue;
 import java.util.Arrays;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
@@ -138,8 +139,9 @@ public final class TailCharts {
             chart.with(Series.line(names[i], x, y));
         }
         study.bootstrap()
-                .ifPresent(test -> chart.caption("The fit gives α = " + exponent + " with " + test.pText()
-                        + ". A p-value below " + Numbers.exact(Bootstrap.REJECTED_BELOW) + " rejects the power law."));
+                .ifPresent(test -> chart.caption("The fit gives α = " + exponent + " with "
+                        + PValue.text(test.p(), test.samples()) + ". A p-value below "
+                        + Numbers.exact(Bootstrap.REJECTED_BELOW) + " rejects the power law."));
         return chart.at(xMin, "x_min = " + Numbers.exact(xMin))
                 .describedAs("Observed values on logarithmic axes, with x^-α for α = " + exponent
                         + ", an exponential and a log-normal, all fitted from x_min = " + Numbers.exact(xMin) + " up. "

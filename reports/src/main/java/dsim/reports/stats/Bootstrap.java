@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.util.concurrent.Futures;
-import dsim.document.Numbers;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -96,13 +95,6 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
                 (double) asFar / samples,
                 samples,
                 interval(refits.stream().mapToDouble(PowerLawFit::alpha).toArray()));
-    }
-
-    /** The p-value as a report quotes it: {@code p = 0.42}, or {@code p < 0.001} if no sample fits as badly as the data. */
-    public String pText() {
-        return p == 0
-                ? "p < " + Numbers.significant(1.0 / samples, 1)
-                : "p = " + (p < 0.01 ? Numbers.significant(p, 1) : Numbers.fixed(p, 2));
     }
 
     private static Optional<Interval> interval(double[] exponents) {

@@ -2,6 +2,7 @@ package dsim.reports.stats;
 
 import dsim.document.Numbers;
 import dsim.random.Seed;
+import dsim.reports.wording.PValue;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
@@ -241,7 +242,7 @@ public record PowerLawStudy(
     }
 
     private String tested() {
-        return bootstrap.map(Bootstrap::pText).orElse("p not computed");
+        return bootstrap.map(test -> PValue.text(test.p(), test.samples())).orElse("p not computed");
     }
 
     private static String compared(LikelihoodRatio ratio) {

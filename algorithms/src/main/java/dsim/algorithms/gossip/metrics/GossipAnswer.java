@@ -8,6 +8,7 @@ import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
+import dsim.reports.wording.PValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -111,6 +112,6 @@ final class GossipAnswer {
                 : ", so the test " + (test.p() < Bootstrap.REJECTED_BELOW ? "rejects" : "does not reject")
                         + " a power law.";
         return "The discrete fit gives α\u00a0=\u00a0" + Numbers.fixed(fit.alpha(), 2) + " with "
-                + test.pText().replace(' ', '\u00a0') + meaning;
+                + PValue.text(test.p(), test.samples()).replace(' ', '\u00a0') + meaning;
     }
 }

@@ -14,6 +14,7 @@ import dsim.document.Value;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
+import dsim.reports.wording.PValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,9 +75,10 @@ final class AlphaAnswer {
                 + " peers ("
                 + fit.study()
                         .flatMap(PowerLawStudy::bootstrap)
+                        .map(test -> PValue.text(test.p(), test.samples()))
                         .orElseThrow()
-                        .pText()
-                        .replace(' ', '\u00a0') + ").";
+                        .replace(' ', '\u00a0')
+                + ").";
     }
 
     private static boolean isInTheoryOnly(DegreeFit fit) {

@@ -11,6 +11,7 @@ import dsim.random.Seed;
 import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Tally;
+import dsim.reports.wording.PValue;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -39,7 +40,7 @@ class HalfGraphTest {
 
         String answer = GossipAnswer.test(Measurement.of(200, 200, ImmutableMap.copyOf(antiregular(200))), 100);
 
-        assertTrue(answer.replace('\u00a0', ' ').contains(test.pText()), answer);
+        assertTrue(answer.replace('\u00a0', ' ').contains(PValue.text(test.p(), test.samples())), answer);
     }
 
     @ParameterizedTest
