@@ -1,12 +1,13 @@
 package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dsim.check.Verdict;
 import dsim.document.Status;
+import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.watch.FactCheck;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 
@@ -26,9 +27,6 @@ record CheckResult(Duty.Id id, String name, Kind kind, Status status, String say
         NEEDS_ALL_FACTS,
         OTHER
     }
-
-    private static final ImmutableSet<String> NEED_ALL_FACTS = ImmutableSet.of(
-            "leader-agreed", "at-most-one-leader", "has-leader", "two-leaders", "mutual-exclusion", "linearizable");
 
     /** The checks of a run that have not passed. A run that ended early has one more than its scenario. */
     static ImmutableList<CheckResult> in(RunResult result) {
@@ -52,19 +50,24 @@ record CheckResult(Duty.Id id, String name, Kind kind, Status status, String say
         if (Checker.of(claim).isPresent()) {
             return Kind.CHECKER;
         }
-        return claim instanceof ExpectationSpec.History || NEED_ALL_FACTS.contains(conditionOf(claim))
-                ? Kind.NEEDS_ALL_FACTS
-                : Kind.OTHER;
+        return needsAllFacts(claim) ? Kind.NEEDS_ALL_FACTS : Kind.OTHER;
     }
 
-    private static String conditionOf(ExpectationSpec claim) {
+    private static boolean needsAllFacts(ExpectationSpec claim) {
         if (claim instanceof ExpectationSpec.Always always) {
-            return always.check().name();
+            return needsAllFacts(always.check());
         } else if (claim instanceof ExpectationSpec.Eventually eventually) {
-            return eventually.check().name();
+            return needsAllFacts(eventually.check());
         } else if (claim instanceof ExpectationSpec.Sometimes sometimes) {
-            return sometimes.check().name();
+            return needsAllFacts(sometimes.check());
+        } else if (claim instanceof ExpectationSpec.Finally last) {
+            return needsAllFacts(last.check());
         }
-        return claim instanceof ExpectationSpec.Finally last ? last.check().name() : "";
+        return claim instanceof ExpectationSpec.History;
+    }
+
+    private static boolean needsAllFacts(Check<?> check) {
+        Object condition = check.definition().condition();
+        return condition instanceof FactCheck facts && facts.needsAllFacts();
     }
 }

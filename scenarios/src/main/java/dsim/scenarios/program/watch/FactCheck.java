@@ -9,12 +9,18 @@ import dsim.scenarios.program.WatchRule;
 import java.util.function.BiFunction;
 
 /** A check of programs, with the kind of fact that it reads. */
-record FactCheck(WatchRule.Key fact, BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> condition)
+public record FactCheck(
+        WatchRule.Key fact, BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> condition)
         implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, Gap.Reader {
 
     @Override
     public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
         return condition.apply(run, shared);
+    }
+
+    /** Whether a correct program can fail just because no rule matches the line in which it gives up a lock or changes its leader. */
+    public boolean needsAllFacts() {
+        return fact == WatchRule.Key.LEADER || fact == WatchRule.Key.ACQUIRE;
     }
 
     @Override
