@@ -3,6 +3,7 @@ package dsim.scenarios.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.node.Behaviour;
+import dsim.scenarios.compile.ProgramFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BehaviourTest {
+
+    /** Fails if a behaviour names an edition that does not exist yet, or that is not yet the default. */
+    @Test
+    void theDefaultEditionHasEveryBehaviour() {
+        int edition = ProgramFormat.KEYS.all().stream()
+                .filter(key -> key.name().equals("edition"))
+                .findFirst()
+                .flatMap(key -> key.byDefault().map(Integer::parseInt))
+                .orElseThrow();
+
+        assertThat(Behaviour.values()).allMatch(behaviour -> behaviour.isIn(edition));
+    }
 
     /** No compiler checks these names, and a misspelt behaviour would be off in every edition. */
     @Test
