@@ -25,6 +25,7 @@ import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.trace.TraceSink;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
@@ -142,12 +143,7 @@ final class FailureFiles {
         }
 
         private Optional<ImmutableList<Section>> complete(Failing failing) {
-            Optional<String> neighbour = noShrink || hasStalled
-                    ? Optional.empty()
-                    : reporting(() -> unlessStalled(() -> Shrinker.passingNeighbour(failing))
-                                    .flatMap(Function.identity()))
-                            .flatMap(Function.identity())
-                            .map(passing -> write(name + "-passes.yaml", passing.text()));
+            Optional<String> neighbour = writeNeighbour(failing);
             EventColumns events = new EventColumns(failing.result(), failing.failure());
             RelevantVariations relevant = new RelevantVariations();
             // Shrinking leaves only the variations that the failure needs.
@@ -156,6 +152,20 @@ final class FailureFiles {
                     .map(page -> write(name + ".html", page))
                     .flatMap(page -> reporting(() ->
                             FailureReport.sections(failing, file.toString(), neighbour, events.lines(), mayMatter)));
+        }
+
+        /** Writes the scenario that passes without the last fault, if there is one, and returns its path. */
+        private Optional<String> writeNeighbour(Failing failing) {
+            String path = name + "-passes.yaml";
+            Optional<ScenarioDraft> passing = noShrink || hasStalled
+                    ? Optional.empty()
+                    : reporting(() -> unlessStalled(() -> Shrinker.passingNeighbour(failing))
+                                    .flatMap(Function.identity()))
+                            .flatMap(Function.identity());
+            if (passing.isEmpty() && Files.exists(console.directory().resolve(path))) {
+                console.report(path + " is left over from an earlier search");
+            }
+            return passing.map(scenario -> write(path, scenario.text()));
         }
 
         private <T> Optional<T> reporting(Supplier<T> stage) {

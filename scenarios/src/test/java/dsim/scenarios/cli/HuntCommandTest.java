@@ -82,6 +82,17 @@ class HuntCommandTest {
         assertEquals(ExitCode.FAILED, shell.run("run", FOUND + ".yaml").exitCode());
     }
 
+    @Test
+    void saysWhatBecomesOfTheFilesOfAnEarlierHunt() {
+        String first = hunt("--seeds", "18", "--no-shrink").err();
+        String shrunk = hunt("--seeds", "18").err();
+        String last = hunt("--seeds", "18", "--no-shrink").err();
+
+        assertEquals(1, first.lines().filter(line -> line.contains(".yaml")).count(), first);
+        assertTrue(shrunk.contains(FOUND + ".yaml replaced"), shrunk);
+        assertTrue(last.contains(FOUND + "-passes.yaml"), last);
+    }
+
     /** Both elections of term 4, the crash between them, and the second vote of n1. */
     @Test
     void showsTheCausesOfTheFailure() {

@@ -29,6 +29,7 @@ public final class ResultFile {
     private final Console console;
     private final Path asked;
     private final Path file;
+    private boolean hasChanged;
 
     private ResultFile(Console console, Path asked) {
         this.console = console;
@@ -120,9 +121,13 @@ public final class ResultFile {
         console.report(asked + storeAll(ImmutableMap.of(this, bytes)).get(0));
     }
 
-    /** Replaces what this command has written, without reporting it again. */
+    /** Replaces what this command has written. It reports the file again only if it has called the file unchanged before. */
     public void update(String content) {
-        storeAll(ImmutableMap.of(this, content.getBytes(StandardCharsets.UTF_8)));
+        boolean wasUnchanged = !hasChanged;
+        List<String> outcome = storeAll(ImmutableMap.of(this, content.getBytes(StandardCharsets.UTF_8)));
+        if (wasUnchanged && hasChanged) {
+            console.report(asked + outcome.get(0));
+        }
     }
 
     /**
@@ -174,6 +179,7 @@ public final class ResultFile {
             try {
                 if (half.isPresent()) {
                     Files.move(half.get(), target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                    hasChanged = true;
                     return isThere ? " replaced" : " written";
                 } else if (isSpecial(file)) {
                     Files.write(file, bytes, StandardOpenOption.WRITE);
