@@ -13,6 +13,7 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Proportion;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.trial.Outcomes;
@@ -100,6 +101,9 @@ public final class HuntReport {
                         result.runs() == 1 && !isInterrupted
                                 ? SeedList.range(result.hunt().firstSeed(), 1).hint()
                                 : "",
+                        result.failures().isEmpty() && !hasFaults()
+                                ? "No faults were tried, because the scenario has none."
+                                : "",
                         outcomes.lack().orElse(""),
                         firstOpen())
                 .showing(Iterables.toArray(Iterables.filter(all.build(), this::isEvidence), Section.class)));
@@ -117,9 +121,20 @@ public final class HuntReport {
 
     /** The places of thread switches only matter as a limit of a hunt that has found nothing. Warnings are shown anyway. */
     private boolean isEvidence(Section section) {
-        return section.key().equals("switches")
-                ? isConcurrent && result.failures().isEmpty()
-                : !section.key().equals("warnings");
+        return switch (section.key()) {
+            case "switches" -> isConcurrent && result.failures().isEmpty();
+            case "typicalRun" ->
+                hasFaults()
+                        || result.typical().leaderChanges().isPresent()
+                        || result.typical().answered().isPresent();
+            case "warnings" -> false;
+            default -> true;
+        };
+    }
+
+    private boolean hasFaults() {
+        Scenario scenario = result.hunt().scenario();
+        return scenario.chaos().isPresent() || !scenario.faults().entries().isEmpty();
     }
 
     /**

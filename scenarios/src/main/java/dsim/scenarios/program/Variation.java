@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public enum Variation {
     SWITCHES("switches", "anywhere", "thread switches"),
     WRITES("writes", "random", "TCP writes that merge or split"),
-    HASH("hash", "own", "hash() in each process");
+    HASH("hash", "own", "hashes that differ between processes");
 
     private final String key;
     private final String drawn;
@@ -37,7 +37,7 @@ public enum Variation {
                 || group.edition().has(Behaviour.SEEDED_IDENTITY_HASHES);
     }
 
-    /** Names some variations, such as {@code thread switches, hash() in each process}. */
+    /** Names some variations, such as {@code thread switches, TCP writes that merge or split}. */
     public static String nouns(Collection<Variation> variations) {
         return variations.stream().map(each -> each.noun).collect(Collectors.joining(", "));
     }

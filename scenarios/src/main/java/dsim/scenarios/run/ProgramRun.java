@@ -200,8 +200,9 @@ final class ProgramRun implements TraceSink {
     }
 
     private static Section notVaried(List<Variation> variations) {
-        String advice = variations.equals(List.of(Variation.HASH)) ? "; 'hunt' varies it" : "; 'hunt' varies them";
-        return new Paragraphs("notVaried", "Not varied", ImmutableList.of(Variation.nouns(variations) + advice));
+
+        return new Paragraphs(
+                "notVaried", "Not varied", ImmutableList.of(Variation.nouns(variations) + "; 'hunt' varies them"));
     }
 
     /** The verdicts of the run, including the checkers' verdicts. These judge only a run that has reached its end. */
