@@ -62,7 +62,8 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                 "which study? For example:",
                 console.call().with("measure", "alpha"),
                 console.call().with("measure", "elections"),
-                console.call().with("measure", "powerlaw", "degrees.txt"));
+                console.call().with("measure", "powerlaw", "degrees.txt"),
+                console.call().with("measure", "--help"));
     }
 
     @Override
