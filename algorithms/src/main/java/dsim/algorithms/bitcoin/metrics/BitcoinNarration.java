@@ -14,6 +14,7 @@ import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.Submitting;
 import dsim.algorithms.bitcoin.client.ClientObservation.TamperingFailed;
+import dsim.algorithms.bitcoin.peer.Misbehavior;
 import dsim.algorithms.bitcoin.peer.PeerObservation;
 import dsim.algorithms.bitcoin.peer.PeerObservation.BlockAccepted;
 import dsim.algorithms.bitcoin.peer.PeerObservation.BlockIgnored;
@@ -98,14 +99,22 @@ public final class BitcoinNarration {
                             + rejected.from().name() + " (" + word(rejected.reaction()) + "): " + rejected.evidence())
             .on(
                     PeerMisbehaved.class,
-                    (node, misbehaved) -> misbehaved.from().name() + " misbehaves (" + printable(misbehaved.evidence())
-                            + "); " + node + " " + word(misbehaved.reaction()))
+                    (node, misbehaved) -> misbehaved.from().name() + " " + conduct(misbehaved) + "; " + node + " "
+                            + word(misbehaved.reaction()))
             .on(
                     PeerObservation.Connected.class,
                     (node, connected) ->
                             connected(node, connected.peer(), connected.userAgent(), connected.protocol()));
 
     private BitcoinNarration() {}
+
+    /** A correct client may try another network first, because it cannot know which network a node serves. */
+    private static String conduct(PeerMisbehaved misbehaved) {
+        String evidence = printable(misbehaved.evidence());
+        return misbehaved.misbehavior() == Misbehavior.WRONG_MAGIC_FIRST
+                ? "begins with " + evidence
+                : "misbehaves (" + evidence + ")";
+    }
 
     private static String connected(String node, Address peer, String userAgent, int protocol) {
         return node + " is connected to " + peer.name() + ": " + printable(userAgent) + ", protocol " + protocol;

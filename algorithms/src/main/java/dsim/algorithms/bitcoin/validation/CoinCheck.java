@@ -97,12 +97,13 @@ final class CoinCheck {
         if (REPEATED.contains(height)) {
             return Finding.of(Rule.NEW_OUTPUTS, Result.NOT_APPLICABLE, "this block is older than the rule");
         }
+        boolean hasSeenAll = unknownOutputs == 0 || context.height().orElse(-1) == 0;
         boolean cannotRepeat = height > 0 && height >= context.network().rules().bip34() && height < REPEATS_FROM;
         return Finding.of(
                 Rule.NEW_OUTPUTS,
                 outputReasons.build(),
-                unknownOutputs == 0 || cannotRepeat ? Result.PASSED : Result.NOT_CHECKED,
-                unknownOutputs == 0
+                hasSeenAll || cannotRepeat ? Result.PASSED : Result.NOT_CHECKED,
+                hasSeenAll
                         ? "no transaction repeats an earlier one with unspent outputs"
                         : cannotRepeat
                                 ? "coinbases contain their heights (BIP 34), so transactions cannot repeat"

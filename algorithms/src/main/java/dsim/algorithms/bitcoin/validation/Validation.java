@@ -106,7 +106,9 @@ public record Validation(ImmutableList<Finding> findings) {
     }
 
     private static Finding previousBlock(BlockHeader header, ChainContext context) {
-        if (context.previous().isEmpty()) {
+        if (context.height().equals(OptionalInt.of(0)) && header.previous().equals(Hash256.ZERO)) {
+            return Finding.of(Rule.PREVIOUS_BLOCK, Result.NOT_APPLICABLE, "the first block has no previous one");
+        } else if (context.previous().isEmpty()) {
             return Finding.of(
                     Rule.PREVIOUS_BLOCK, Result.NOT_CHECKED, "the previous block " + header.previous() + " is unknown");
         }
