@@ -67,9 +67,20 @@ class OrdinaryLiveRunsIT {
                 peers.prints("peer1 has joined", "peer2 has joined");
                 for (String options : List.of("--live class.txt", "--live --seeds class.txt")) {
                     run("measure alpha " + options)
-                            .assertSays(4, "dsim live gossip-peer --seeds class.txt --dialect degrees");
+                            .assertSays(
+                                    4, "the seeds answer", "dsim live gossip-peer --seeds class.txt --dialect degrees");
                 }
             }
+        }
+    }
+
+    @Test
+    void blamesNeitherTheClientNorMissingBlocksInTheLabWithBlockZero() {
+        try (Running node = start("serve bitcoin --port 0 --extend")) {
+            Shell.Said said = run("live bitcoin 127.0.0.1:" + node.port() + " --su-id 1230000 --brief");
+
+            said.assertSays(0, "The original block is valid.");
+            node.stop().assertSays(0, "begins with a message of the network main");
         }
     }
 

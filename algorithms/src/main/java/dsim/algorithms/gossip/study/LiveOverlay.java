@@ -46,6 +46,9 @@ final class LiveOverlay implements LiveObserver {
     private int lists;
     private int listsWithDegrees;
 
+    /** Whether the dialect of some seed has a field for degrees, even if no peer has filled it. */
+    private boolean canListDegrees;
+
     private LiveOverlay(ImmutableList<Address> seeds) {
         this.seeds = seeds;
     }
@@ -78,6 +81,7 @@ final class LiveOverlay implements LiveObserver {
 
     private void onList(Listed list) {
         lists++;
+        canListDegrees |= list.hasDegrees();
         boolean hasLinks = list.peers().stream().anyMatch(peer -> peer.degree() > 0);
         if (list.hasDegrees() && (hasLinks || list.peers().size() < 2)) {
             listsWithDegrees++;
@@ -118,6 +122,9 @@ final class LiveOverlay implements LiveObserver {
     private Answer answer() {
         if (lists == 0) {
             return Answer.of("No seed answers. Start each seed in a terminal of its own.");
+        } else if (!canListDegrees) {
+            return Answer.of(
+                    "The seeds answer in a dialect without degrees. Replace them with dsim's seeds, and start the peers with --dialect degrees.");
         } else if (listsWithDegrees == 0) {
             return Answer.of(
                     "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers with --dialect degrees.");
@@ -126,7 +133,7 @@ final class LiveOverlay implements LiveObserver {
     }
 
     private List<Command> remedies(Invocation call) {
-        if (lists == 0) {
+        if (!canListDegrees) {
             return List.of(
                     call.command("live", "gossip-seed", "--listen", seeds.get(0).toString()));
         } else if (listsWithDegrees == 0) {
@@ -148,8 +155,11 @@ final class LiveOverlay implements LiveObserver {
     }
 
     private String summary(Optional<PowerLawStudy> study) {
+        if (lists == 0) {
+            return "no seed answers";
+        }
         return listsWithDegrees == 0
-                ? "no seed has sent degrees"
+                ? "the seeds answer, but no seed has sent degrees"
                 : study.map(PowerLawStudy::verdict).orElse("too few different degrees for a fit");
     }
 
