@@ -6,8 +6,8 @@ import java.time.Instant;
 /** The input and output of nodes: sockets, or the recording of a run. Its methods never call the node. */
 interface IoDriver {
 
-    /** The wall clock time. */
-    Instant clock();
+    /** The wall clock time at which the present step began, {@code at} nanoseconds after the beginning of the run. */
+    Instant clock(long at);
 
     /** Connects to {@link Connection#socket}. The node is notified later if that fails. */
     OutboundChannel connect(LiveNode node, Connection connection);

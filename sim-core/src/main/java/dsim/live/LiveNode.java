@@ -377,7 +377,7 @@ final class LiveNode implements Context<Object, Object> {
         Instant read = clock;
         if (read == null) {
             log.effect(() -> "reads the clock");
-            read = io.clock();
+            read = io.clock(log.now());
             clock = read;
         }
         return read.plusNanos(adjustedNanos);

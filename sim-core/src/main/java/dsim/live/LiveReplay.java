@@ -180,7 +180,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         private Optional<Instant> clock = Optional.empty();
 
         @Override
-        public Instant clock() {
+        public Instant clock(long at) {
             return clock.orElse(Instant.EPOCH);
         }
 

@@ -1,6 +1,7 @@
 package dsim.live;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
@@ -68,6 +69,10 @@ final class Sockets implements IoDriver {
     }
 
     private volatile long origin = System.nanoTime();
+
+    /** The wall clock time at {@link #origin}. */
+    private volatile Instant wallOrigin = Instant.now();
+
     private final MultiThreadIoEventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dsim-live", true), NioIoHandler.newFactory());
     private final EventLoop loop = group.next();
@@ -210,6 +215,7 @@ final class Sockets implements IoDriver {
     /** Sets the beginning of the run. */
     void begin() {
         origin = System.nanoTime();
+        wallOrigin = Instant.now();
     }
 
     /** Waits until the nodes without a delay have started, and a first task has run after them. */
@@ -388,8 +394,16 @@ final class Sockets implements IoDriver {
     // ---- IoDriver
 
     @Override
-    public Instant clock() {
-        return Instant.now();
+    public Instant clock(long at) {
+        // The machine's clock may have been set, but the thread may also stall between two readings. So the origin
+        // moves only as far as these readings prove it wrong.
+        long before = nanos();
+        Instant wall = Instant.now();
+        long after = nanos();
+        Instant corrected =
+                Comparators.min(Comparators.max(wallOrigin, wall.minusNanos(after)), wall.minusNanos(before));
+        wallOrigin = corrected;
+        return corrected.plusNanos(at);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
@@ -23,6 +24,7 @@ import dsim.random.StreamKey;
 import dsim.trace.TraceEvent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -335,6 +337,34 @@ public abstract class HostContract {
         run();
 
         assertEquals("PT0S end! true true", story("a"));
+    }
+
+    /** Cristian's algorithm combines both clocks, so its bound holds only if they show the same moment. */
+    @Test
+    void readsBothClocksAtTheSameMomentEvenInASlowHandler() {
+        Duration work = Duration.ofMillis(300);
+        List<Instant> starts = new ArrayList<>();
+        stage.join("a", DATAGRAM);
+        stage.play("a", context -> new Script(context) {
+
+            @Override
+            public void onStart() {
+                starts.add(context.now().minus(context.uptime()));
+                after(1, "end");
+            }
+
+            @Override
+            public void onTimer(Wait timer) {
+                Uninterruptibles.sleepUninterruptibly(work);
+                starts.add(context.now().minus(context.uptime()));
+                enough();
+            }
+        });
+
+        run();
+
+        Duration error = Duration.between(starts.get(0), starts.get(1)).abs();
+        assertTrue(error.compareTo(work.dividedBy(2)) < 0, error.toString());
     }
 
     @Test
