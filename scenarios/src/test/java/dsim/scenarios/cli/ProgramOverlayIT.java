@@ -179,7 +179,7 @@ class ProgramOverlayIT {
                 print("add", [])
                 print("add", [("127.0.0.1", 6002, 12), ("127.0.0.1", 6003, 12)])
                 print("add", [{"ip": "localhost", "port": 6004, "degree": 12}, {"ip": "localhost", "port": 6005}])
-                print("add p6 p7")
+                print("add p6 and p7")
                 print("add", {8, 9})
                 print("met <6010> and <6011>")
                 print("drop", [6002, 6004])
@@ -198,13 +198,15 @@ class ProgramOverlayIT {
 
     @Test
     void takesNoDegreeForANeighbour() throws IOException {
-        peers(3, """
+        peers(9, """
             if n == 1:
-                for value in ((6002, 3), [6002, 3], {2: 3}, "2 with degree 3"):
+                for value in ((2, 3), [6002, 3], {2: 3}, "2 with degree 3"):
+                    print("add", value)
+                for value in ({6004: 3, 6005: 2}, [(6006, 3), (6007, 2)], {"p8": 3}, "{6009=3}"):
                     print("add", value)
             """, "", "");
 
-        assertEquals(Set.of(), links());
+        assertEquals(Set.of("p1-p4", "p1-p5", "p1-p6", "p1-p7", "p1-p8", "p1-p9"), links());
         assertEquals(1, run("s.yaml").get("warnings").size());
     }
 

@@ -124,7 +124,16 @@ final class LinkReports {
                 .filter(host::isNode)
                 .or(() -> Optional.ofNullable(nodesByIdentity.get(Identities.normalized(value))))
                 .or(() -> byAddress(host, words))
-                .or(() -> byNumber(reporter, word));
+                .or(() -> byNumber(reporter, word))
+                .or(() -> byItemWithDegree(reporter, host, value));
+    }
+
+    /** If p1 itself prints {@code p1: 2}, the number may well be its neighbour, so that item is not read. */
+    private static Optional<String> byItemWithDegree(ProgramNode reporter, Host host, String item) {
+        return NeighbourList.withoutDegree(item, host::isNode)
+                .filter(word -> reporter.config().edition().has(Behaviour.LISTS_OF_LINKS))
+                .flatMap(word -> host.isNode(word) ? Optional.of(word) : byAddress(host, word))
+                .filter(node -> !node.equals(reporter.name()));
     }
 
     /** Reads a host, a port, or both. Java prints a host twice, by name and by address. */

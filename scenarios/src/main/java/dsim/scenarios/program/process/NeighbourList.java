@@ -5,6 +5,7 @@ import com.google.common.collect.Range;
 import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -19,6 +20,10 @@ final class NeighbourList {
     /** A collection that Python prints with its type, such as {@code dict_keys([6001, 6002])}. */
     private static final Pattern WRAPPED = Pattern.compile("^\\w+\\(([\\[{].*[\\]}])\\)$");
 
+    /** An entry of a dictionary, such as {@code 6001: 2}, {@code 'p1': 2} or {@code 6001=2}, or a tuple such as {@code (6001, 2)}. */
+    private static final Pattern WITH_DEGREE =
+            Pattern.compile("['\"]?[\\w-]+['\"]?(: |=)\\d{1,3}|\\(\\d+, ?\\d{1,3}\\)");
+
     private static final Pattern TUPLE = Pattern.compile("\\([^()\\[\\]]*\\)");
     private static final Pattern ITEM = Pattern.compile("[^,;|\\[\\]{}]+");
     private static final Range<Integer> PORTS = Range.closed(1024, 65535);
@@ -30,16 +35,16 @@ final class NeighbourList {
     }
 
     /**
-     * Returns the addresses in a value, or else its items. Text around an address, such as a degree, is ignored. A tuple stays one
-     * item, because its numbers need not be nodes.
+     * Returns the addresses in a value, or else its items. Text around an address, such as a degree, is ignored. A tuple with
+     * small numbers stays one item, because these numbers need not be nodes. So do the tuples in a list, which may be the edges of a graph.
      */
     static List<String> split(String printed, Predicate<String> isHost) {
         String value = WRAPPED.matcher(printed).replaceFirst("$1");
-        List<String> words = words(value);
+        List<String> words = words(value.replace(" and ", " "));
         List<String> addresses = addresses(words, isHost);
         if (!addresses.isEmpty()) {
             return addresses;
-        } else if (TUPLE.matcher(value).find()) {
+        } else if (TUPLE.matcher(value).find() && !isTupleOfNodes(value, words, isHost)) {
             return all(TUPLE, value).stream().filter(NeighbourList::hasWord).toList();
         }
         boolean isPlain = !value.contains(":")
@@ -57,11 +62,25 @@ final class NeighbourList {
         return mixesPortsWithOthers ? List.of(value) : items;
     }
 
+    /** The port or name in an item that pairs it with a small number. Empty for other items. */
+    static Optional<String> withoutDegree(String item, Predicate<String> isName) {
+        return words(item).stream()
+                .findFirst()
+                .filter(word -> WITH_DEGREE.matcher(item).matches() && isHostOrPort(word, isName));
+    }
+
+    private static boolean isTupleOfNodes(String value, List<String> words, Predicate<String> isHost) {
+        return TUPLE.matcher(value).matches() && words.stream().allMatch(word -> isHostOrPort(word, isHost));
+    }
+
+    private static boolean isHostOrPort(String word, Predicate<String> isHost) {
+        return Ints.tryParse(word) == null ? isHost.test(word) : isPort(word);
+    }
+
     /** Pairs each host with the next port, unless every port comes before its host, or one host is followed only by ports. */
     private static List<String> addresses(List<String> words, Predicate<String> isHost) {
-        List<String> parts = words.stream()
-                .filter(word -> Ints.tryParse(word) == null ? isHost.test(word) : isPort(word))
-                .toList();
+        List<String> parts =
+                words.stream().filter(word -> isHostOrPort(word, isHost)).toList();
         if (parts.size() % 2 == 0
                 && IntStream.range(0, parts.size()).allMatch(i -> isPort(parts.get(i)) == (i % 2 == 0))) {
             return Lists.partition(parts, 2).stream()
