@@ -7,11 +7,12 @@ import dsim.actor.Address;
 import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Section;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Keeps the last line that each program has printed. Without checks, a short report shows nothing else of their results. */
 final class LastLines implements TraceSink {
@@ -19,7 +20,7 @@ final class LastLines implements TraceSink {
     private static final int NODES_MAX = 12;
     private static final int LENGTH_MAX = 160;
 
-    private final SortedMap<Address, String> lines = new TreeMap<>();
+    private final Map<Address, String> lines = new HashMap<>();
 
     @Override
     public void on(TraceEvent event) {
@@ -34,19 +35,21 @@ final class LastLines implements TraceSink {
         return STATE_CHANGES;
     }
 
-    /** The sections for the report; none if no program has printed anything. */
-    ImmutableList<Section> sections() {
+    /** The sections for the report, with the nodes in the order of the scenario; none if no program has printed anything. */
+    ImmutableList<Section> sections(Scenario scenario) {
         Section facts = new Facts(
                 "lastLines",
                 lines.size() > NODES_MAX
                         ? "Last lines of " + NODES_MAX + " of " + lines.size() + " nodes"
                         : "Last lines",
-                lines.entrySet().stream()
+                scenario.groups().stream()
+                        .flatMap(group -> group.addresses().stream())
+                        .filter(lines::containsKey)
                         .limit(NODES_MAX)
-                        .map(last -> new Facts.Fact(
-                                last.getKey().host(),
-                                last.getKey().host(),
-                                Ascii.truncate(last.getValue(), LENGTH_MAX, "...")))
+                        .map(node -> new Facts.Fact(
+                                node.host(),
+                                node.host(),
+                                Ascii.truncate(lines.getOrDefault(node, ""), LENGTH_MAX, "...")))
                         .collect(ImmutableList.toImmutableList()));
         return lines.isEmpty()
                 ? ImmutableList.of()

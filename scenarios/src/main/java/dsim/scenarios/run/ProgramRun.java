@@ -137,7 +137,7 @@ final class ProgramRun implements TraceSink {
             sections.add(Duty.table(duties), Answer.of().showing(Duty.table(duties)));
         }
         if (result.scenario().claims().size() == 1) { // only the check that every scenario with programs has
-            sections.addAll(lastLines.sections());
+            sections.addAll(lastLines.sections(result.scenario()));
         }
         lostData.section().ifPresent(lost -> {
             sections.add(lost);

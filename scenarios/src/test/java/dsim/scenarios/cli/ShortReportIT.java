@@ -15,6 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ShortReportIT {
 
     @Test
+    void listsLastLinesInTheOrderOfTheScenario(@TempDir Path directory) throws IOException {
+        PythonLab lab = new PythonLab(directory);
+        lab.write("hi.py", "print('hi')");
+        lab.write("s.yaml", "stop: {at: 1s}\nnodes: {server: {python: hi.py}, p: {python: hi.py, count: 10}}");
+
+        lab.dsim("run s.yaml --brief").assertSays(0, "server hi p1 hi p2 hi", "p9 hi p10 hi");
+    }
+
+    @Test
     void hasLastLinesAndRemoteMethodsAndTheLogHasTheirResults(@TempDir Path directory) throws IOException {
         JavaLab lab = new JavaLab(directory);
         lab.write("Kv.java", """
