@@ -93,7 +93,10 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                         + ", a check is vacuous. With seed " + seed(run)
                         + (valuesHeading().isEmpty()
                                 ? ""
-                                : " at " + run.at().point().label()) + ", "
+                                : " and "
+                                        + new SweepLabels(plan)
+                                                .phrase(run.at().point().values()))
+                        + ", "
                         + run.summary().untested().orElseThrow() + ".")
                 .orElse("");
     }

@@ -35,7 +35,7 @@ final class SweepNotes {
                 MultimapBuilder.treeKeys().linkedHashSetValues().build();
         for (String metric : metrics) {
             points.forEach(point -> point.mean(metric).ifPresent(mean -> methods.put(mean.method(), metric)));
-            Optional.of(missing(points, List.of(metric)))
+            Optional.of(missing(plan, points, List.of(metric)))
                     .filter(note -> !note.isEmpty())
                     .ifPresent(notes::add);
         }
@@ -89,7 +89,10 @@ final class SweepNotes {
             long late =
                     scenario.stop().at().map(end -> startsAfter(scenario, end)).orElse(0L);
             if (late > 0) {
-                return (plan.points().size() == 1 ? "The" : "At " + point.label() + ", the") + " runs stop before "
+                return (plan.points().size() == 1
+                                ? "The"
+                                : "With " + new SweepLabels(plan).phrase(point.values()) + ", the")
+                        + " runs stop before "
                         + Numbers.counted(late, "node")
                         + " can start, so they measure a smaller system. Choose a later stop.at.";
             }
@@ -105,7 +108,8 @@ final class SweepNotes {
     }
 
     /** Says at which points some metrics have no value in some runs; empty if they always have one. */
-    static String missing(List<Point> points, List<String> metrics) {
+    static String missing(SweepPlan plan, List<Point> points, List<String> metrics) {
+        SweepLabels labels = new SweepLabels(plan);
         List<String> sentences = new ArrayList<>();
         for (String metric : metrics) {
             List<Point> lacking =
@@ -117,7 +121,9 @@ final class SweepNotes {
                                         + Numbers.counted(point.runs().size(), "run")
                                         + (points.size() == 1
                                                 ? ""
-                                                : " at " + point.point().label()))
+                                                : " with "
+                                                        + labels.phrase(
+                                                                point.point().values())))
                                 .collect(Collectors.joining(", ", metric + " has no value in ", ""))
                         + (lacking.size() > POINTS_MAX
                                 ? ", and at " + Numbers.counted(lacking.size() - POINTS_MAX, "more point")

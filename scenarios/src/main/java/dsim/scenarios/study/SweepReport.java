@@ -237,7 +237,9 @@ public final class SweepReport {
                                 ? ""
                                 : "The means still include all " + Numbers.counted(result.count(), "run") + ".",
                         SweepNotes.missing(
-                                points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
+                                result.plan(),
+                                points,
+                                shown.stream().limit(BRIEF_METRICS_MAX).toList()),
                         result.plan().seeds().hint())
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS
@@ -254,7 +256,7 @@ public final class SweepReport {
                 .mapToObj(points::get)
                 .map(at -> (points.size() == 1
                                 ? "The sweep"
-                                : "The point " + at.point().label()) + " is vacuous"
+                                : "The point with " + labels.phrase(at.point().values())) + " is vacuous"
                         + at.outcomes()
                                 .lack()
                                 .map(lack -> ". " + lack)

@@ -172,7 +172,9 @@ class AnswerTest {
         Shell.in(directory)
                 .run("sweep", "s.yaml", "--vary", "stop.at=9s,4s", "--seeds", "1..3", "--brief")
                 .assertSays(
-                        ExitCode.OK, "election.duration has no value in 3 of 3 runs at stop.at=4s.", "it is biased");
+                        ExitCode.OK,
+                        "election.duration has no value in 3 of 3 runs with length of the run 4s.",
+                        "it is biased");
     }
 
     /** What each scenario gives as expected, in the words of its answer. */

@@ -63,7 +63,7 @@ class SweepCommandTest {
 
         Shell.in(directory)
                 .run("sweep", "late.yaml", "--vary", "nodes.p.count=3,5", "--seeds", "1", "--brief")
-                .assertSays(0, "nodes.p.count=5, the runs stop before 2 nodes");
+                .assertSays(0, "With 5 nodes, the runs stop before 2 nodes");
     }
 
     @Test
