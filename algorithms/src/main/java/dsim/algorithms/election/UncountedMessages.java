@@ -1,7 +1,6 @@
 package dsim.algorithms.election;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
@@ -90,12 +89,12 @@ public final class UncountedMessages implements TraceSink {
                 .limit(NAMED_MAX)
                 .map(type -> type.count + " " + type.first.type())
                 .collect(Collectors.joining(", ", "", unknown.size() > NAMED_MAX ? " and others" : ""));
-        Map<String, Type> guesses =
-                seemsIncomplete() ? guesses() : ImmutableMap.of(ElectionCost.ELECTION, unknown.get(0));
-        String line = guesses.entrySet().stream()
+        String guessed = guesses().entrySet().stream()
                 .map(guess -> guess.getKey() + ": '" + guess.getValue().pattern() + "'")
-                .collect(Collectors.joining(", ", "message-type: {", "}"));
+                .collect(Collectors.joining(", "));
+        String line = "message-type: {" + (guessed.isEmpty() ? "ELECTION: 'PATTERN'" : guessed) + "}";
         return Optional.of("election.messages did not count " + named
+                + (guessed.isEmpty() ? ", which is right for registrations and heartbeats" : "")
                 + ". If a type belongs to the election, name it ELECTION, OK or"
                 + " COORDINATOR in its group of nodes, as in " + line);
     }

@@ -39,5 +39,6 @@ class UncountedMessagesTest {
         send("p2", "p1", "BEAT");
 
         assertFalse(uncounted.seemsIncomplete());
+        assertTrue(uncounted.advice().orElseThrow().endsWith("{ELECTION: 'PATTERN'}"));
     }
 }
