@@ -76,6 +76,9 @@ public final class HtmlPrinter {
           h1 { font-size: 17px; } .answer { font-size: 14px; }
           table { font-size: 12px; } th, td { padding: 4px; min-width: 0; }
           td:not(.n) { min-width: 4em; }
+          /* Phones hide scroll bars, so a shadow shows that a table goes on. The table's end covers it. */
+          .scroll { background: linear-gradient(var(--paper), var(--paper)) right / 18px 100% no-repeat local,
+            linear-gradient(to left, #80808099, transparent) right / 16px 100% no-repeat; }
           figure .for-desk { display: none; } figure .for-phone { display: block; }
           dl { display: block; } dd { margin: 0 0 8px; }
         }
