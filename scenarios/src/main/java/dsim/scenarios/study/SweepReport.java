@@ -299,8 +299,8 @@ public final class SweepReport {
 
     private String title() {
         int points = result.plan().points().size();
-        return "Sweep of " + scenario.name() + ": " + Numbers.counted(points, "point")
-                + (result.plan().seeds().size() == 1 ? ", seed " : ", seeds ")
+        return "Sweep of " + scenario.name() + ": " + (points == 1 ? "" : Numbers.counted(points, "point") + ", ")
+                + (result.plan().seeds().size() == 1 ? "seed " : "seeds ")
                 + result.plan().seeds() + (result.plan().target().isPresent() ? " at most" : "");
     }
 
