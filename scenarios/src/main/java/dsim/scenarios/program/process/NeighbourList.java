@@ -45,7 +45,9 @@ final class NeighbourList {
         if (!addresses.isEmpty()) {
             return addresses;
         } else if (TUPLE.matcher(value).find() && !isTupleOfNodes(value, words, isHost)) {
-            return all(TUPLE, value).stream().filter(NeighbourList::hasWord).toList();
+            return mayNameNodeOutsideTuples(value, isHost)
+                    ? List.of(value)
+                    : all(TUPLE, value).stream().filter(NeighbourList::hasWord).toList();
         }
         boolean isPlain = !value.contains(":")
                 && !value.contains("=")
@@ -59,7 +61,20 @@ final class NeighbourList {
                         .toList();
         boolean mixesPortsWithOthers =
                 items.stream().map(NeighbourList::isPort).distinct().count() > 1;
-        return mixesPortsWithOthers ? List.of(value) : items;
+        boolean mayHaveDegrees = items.stream().anyMatch(NeighbourList::isSmallNumber)
+                && words.stream().anyMatch(word -> isHostOrPort(word, isHost));
+        return mixesPortsWithOthers || mayHaveDegrees ? List.of(value) : items;
+    }
+
+    /** In {@code p2 (3)}, the parentheses contain a remark about the neighbour. In {@code Peer(3)}, they contain the neighbour. */
+    private static boolean mayNameNodeOutsideTuples(String value, Predicate<String> isHost) {
+        return words(TUPLE.matcher(value).replaceAll(" ")).stream()
+                .anyMatch(word -> isHost.test(word) || Character.isDigit(word.charAt(word.length() - 1)));
+    }
+
+    private static boolean isSmallNumber(String item) {
+        Integer number = Ints.tryParse(item);
+        return number != null && number < PORTS.lowerEndpoint();
     }
 
     /** The port or name in an item that pairs it with a small number. Empty for other items. */
