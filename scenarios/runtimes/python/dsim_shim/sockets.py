@@ -166,7 +166,9 @@ class Socket:
         endpoint = self.__open()
         timeout = self.__timeout(flags)
         limit = self.__kernel_timeout(option) if timeout is None else timeout
-        scheduler.current.multiplexes |= timeout == 0
+        if timeout == 0:
+            scheduler.current.multiplexes = True
+            scheduler.report_concurrency()
         endpoint.references += 1
         endpoints.in_use.append(endpoint)
         try:

@@ -200,7 +200,6 @@ final class ProgramRun implements TraceSink {
     }
 
     private static Section notVaried(List<Variation> variations) {
-
         return new Paragraphs(
                 "notVaried", "Not varied", ImmutableList.of(Variation.nouns(variations) + "; 'hunt' varies them"));
     }

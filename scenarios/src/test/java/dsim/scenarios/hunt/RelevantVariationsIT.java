@@ -28,6 +28,7 @@ class RelevantVariationsIT {
                 "socket(AF_INET, SOCK_DGRAM).sendto(bytes(1), ('a', 7000)) | 1 |",
                 "s = create_server(('', 7000)); create_connection(('a', 7000)).send(bytes(1)) | 1 | WRITES",
                 "import threading; threading.Thread().start() | 1 | SWITCHES",
+                "s = socket(AF_INET, SOCK_DGRAM); s.setblocking(False); s.recv(1) | 1 | SWITCHES",
                 "pass | 2 | HASH"
             })
     void shortAnswerExplainsOnlyWhatCanMatter(String line, int nodes, Variation expected, @TempDir Path directory)
