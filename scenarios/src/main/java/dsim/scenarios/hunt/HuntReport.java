@@ -102,7 +102,7 @@ public final class HuntReport {
                                 ? SeedList.range(result.hunt().firstSeed(), 1).hint()
                                 : "",
                         result.failures().isEmpty() && !hasFaults()
-                                ? "No faults were tried, because the scenario has none."
+                                ? "No faults were injected, because the scenario has neither 'faults' nor 'chaos'."
                                 : "",
                         outcomes.lack().orElse(""),
                         firstOpen())
