@@ -80,6 +80,12 @@ class SimTestTest {
         @SimTest(scenario = "bully-bug-old-leader.yaml", pinned = 18)
         void hasABug() {}
 
+        @SimTest(scenario = "storm-raft.yaml", seeds = 50)
+        void survivesAStorm() {}
+
+        @SimTest(scenario = "storm-lost-vote.yaml", seeds = 50)
+        void forgetsItsVoteInAStorm() {}
+
         @SimTest(scenario = "race.yaml", pinned = RACE)
         void runsAProgram() {}
 
@@ -164,6 +170,14 @@ class SimTestTest {
         assertEquals("", failure("sendsMessages"));
 
         assertEquals(List.of(1L, 2L, 3L), SEEN);
+    }
+
+    @Test
+    void failsOnlyTheWrongAlgorithmInAStorm() {
+        String failure = failure("forgetsItsVoteInAStorm");
+
+        assertTrue(failure.contains("one-leader-per-term failed"), failure);
+        assertEquals("", failure("survivesAStorm"));
     }
 
     @Test
