@@ -24,6 +24,9 @@ final class NeighbourList {
     private static final Pattern WITH_DEGREE =
             Pattern.compile("['\"]?[\\w-]+['\"]?(: |=)\\d{1,3}|\\(\\d+, ?\\d{1,3}\\)");
 
+    /** A dictionary of collections, such as {@code {6002: {6003: 1}}}, which may list the neighbours of other nodes. */
+    private static final Pattern TABLE = Pattern.compile("\\{[^{]*[:=] ?[\\[{]");
+
     private static final Pattern TUPLE = Pattern.compile("\\([^()\\[\\]]*\\)");
     private static final Pattern ITEM = Pattern.compile("[^,;|\\[\\]{}]+");
     private static final Range<Integer> PORTS = Range.closed(1024, 65535);
@@ -44,6 +47,8 @@ final class NeighbourList {
         List<String> addresses = addresses(words, isHost);
         if (!addresses.isEmpty()) {
             return addresses;
+        } else if (TABLE.matcher(value).find()) {
+            return List.of(value);
         } else if (TUPLE.matcher(value).find() && !isTupleOfNodes(value, words, isHost)) {
             return mayNameNodeOutsideTuples(value, isHost)
                     ? List.of(value)

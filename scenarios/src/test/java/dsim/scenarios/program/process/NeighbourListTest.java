@@ -46,6 +46,8 @@ class NeighbourListTest {
         (2): [6001, 6002]  | (2): [6001, 6002]
         [[a, 3], [b, 1]]   | [[a, 3], [b, 1]]
         {6001: [3, 4]}     | {6001: [3, 4]}
+        {6001: {6002: 1}}  | {6001: {6002: 1}}
+        {a=[b], b=[a]}     | {a=[b], b=[a]}
         a: 3, 4            | a: 3, 4
         a and not b        | a and not b
         a and 2 others     | a and 2 others
