@@ -93,6 +93,19 @@ class HuntCommandTest {
         assertTrue(last.contains(FOUND + "-passes.yaml"), last);
     }
 
+    @Test
+    void namesTheMissingSectionsOnlyIfAHuntHasNoFaults() throws IOException {
+        Files.writeString(directory.resolve("calm.yaml"), "{stop: {at: 20s}, nodes: {n: {run: berkeley, count: 3}}}");
+
+        String calm =
+                shell.run("hunt", "calm.yaml", "--seeds", "1..3", "--brief").out();
+        String storm = shell.run("hunt", "calm.yaml", "--seeds", "1..3", "--brief", "--storm")
+                .out();
+
+        assertTrue(calm.contains("'chaos'") && !calm.contains("medians"), calm);
+        assertTrue(!storm.contains("'chaos'") && storm.contains("medians"), storm);
+    }
+
     /** Both elections of term 4, the crash between them, and the second vote of n1. */
     @Test
     void showsTheCausesOfTheFailure() {
