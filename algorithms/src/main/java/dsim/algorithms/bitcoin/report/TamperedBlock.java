@@ -1,10 +1,12 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.ByteString;
 import dsim.algorithm.ProgressListener;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Script;
+import dsim.algorithms.bitcoin.script.Scripts;
 import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.algorithms.bitcoin.tamper.Redirection;
 import dsim.algorithms.bitcoin.tamper.Tampering;
@@ -82,8 +84,8 @@ record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations,
     Optional<Script> unluckyPayee() {
         Redirection change = tampering.redirection();
         return IntStream.rangeClosed(0x12, 0xff)
-                .mapToObj(filler ->
-                        Script.ofHex("76a914" + Integer.toHexString(filler).repeat(20) + "88ac"))
+                .mapToObj(filler -> Scripts.toKeyHash(
+                        ByteString.ofHex(Integer.toHexString(filler).repeat(20))))
                 .filter(payee -> !Tampering.of(
                                 tampering.original(), new Redirection(change.transaction(), change.output(), payee))
                         .last()

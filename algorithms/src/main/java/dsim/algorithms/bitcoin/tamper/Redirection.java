@@ -1,10 +1,12 @@
 package dsim.algorithms.bitcoin.tamper;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxOut;
+import dsim.algorithms.bitcoin.script.Scripts;
 import java.util.OptionalInt;
 
 /**
@@ -17,7 +19,7 @@ import java.util.OptionalInt;
 public record Redirection(int transaction, int output, Script script) {
 
     /** The default payee: a key hash of twenty bytes 0x11, for which no key is known. */
-    public static final Script UNSPENDABLE = Script.ofHex("76a914" + "11".repeat(20) + "88ac");
+    public static final Script UNSPENDABLE = Scripts.toKeyHash(ByteString.ofHex("11".repeat(20)));
 
     /** By default the transaction is the first one after the coinbase, or the coinbase if it is the only one. */
     public static Redirection of(Block block, OptionalInt transaction, int output, Script script) {
