@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.document.Answer;
+import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -34,6 +35,7 @@ class BerkeleyAdviceTest {
                 """.formatted(offset)));
 
         String answer = Answer.in(result.sections()).sentences().toString();
+        assertEquals(Status.PASS, result.outcome());
         assertEquals(averageMillis, result.metrics().get("clock.offset").parts().get("Oslo"), 2);
         assertEquals(isLeftOut, answer.contains("Pune"), answer);
         assertEquals(isLeftOut, answer.contains("gamma"), answer);
