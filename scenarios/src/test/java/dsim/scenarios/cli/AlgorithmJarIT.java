@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Program;
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

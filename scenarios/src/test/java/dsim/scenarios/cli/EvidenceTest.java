@@ -9,6 +9,7 @@ import dsim.algorithm.CheckDefinition;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.program.watch.ProgramAlgorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;

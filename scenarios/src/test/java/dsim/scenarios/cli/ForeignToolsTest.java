@@ -8,6 +8,7 @@ import dsim.document.Document;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.reports.print.CsvPrinter;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.testkit.PythonLab;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

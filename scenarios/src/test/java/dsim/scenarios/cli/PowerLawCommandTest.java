@@ -9,6 +9,7 @@ import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dsim.scenarios.MainNetwork;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

@@ -13,6 +13,8 @@ import dsim.check.Measurement;
 import dsim.check.MessageCounts;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

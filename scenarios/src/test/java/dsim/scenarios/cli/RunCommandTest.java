@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

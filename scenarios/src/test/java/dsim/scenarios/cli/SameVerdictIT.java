@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dsim.junit.SimTest;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import com.google.common.base.Splitter;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;

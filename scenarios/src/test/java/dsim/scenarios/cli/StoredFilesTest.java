@@ -8,6 +8,8 @@ import com.google.common.hash.Hashing;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

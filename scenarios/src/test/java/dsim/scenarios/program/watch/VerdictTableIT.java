@@ -1,10 +1,11 @@
 package dsim.scenarios.program.watch;
 
-import static dsim.scenarios.program.watch.ScriptedNodes.assertOutcome;
+import static dsim.scenarios.testkit.ScriptedNodes.assertOutcome;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Status;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.testkit.ScriptedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;

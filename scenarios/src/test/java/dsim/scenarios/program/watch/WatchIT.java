@@ -1,11 +1,12 @@
 package dsim.scenarios.program.watch;
 
-import static dsim.scenarios.program.watch.ScriptedNodes.assertOutcome;
+import static dsim.scenarios.testkit.ScriptedNodes.assertOutcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.document.Status;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.testkit.ScriptedNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,234 @@
+package dsim.scenarios.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.reports.print.PlainText;
+import dsim.scenarios.MainNetwork;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** {@code live bitcoin} among nodes of our own on real sockets. */
+class LiveBitcoinIT {
+
+    @TempDir
+    private Path directory;
+
+    /** What is done while a node listens. */
+    private interface Visit {
+        void at(String address) throws Exception;
+    }
+
+    private static void serving(ImmutableMap<String, String> params, Visit visit) throws Exception {
+        LivePlan plan = LivePlan.of(new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("served.yaml", """
+                    stop: {when: quiescent}
+                    nodes: {node: {run: bitcoin-peer, params: %s}}
+                    """.formatted(params.toString().replace("=", ": "))));
+        try (LiveRun run = LiveRun.open(plan, AlgorithmRegistry.ofClassPath(), Optional.empty(), "test")) {
+            Address address = run.addresses().get("node");
+            Thread thread = new Thread(() -> run.carryOut(Optional.empty()));
+            thread.start();
+            try {
+                visit.at(String.valueOf(address));
+            } finally {
+                run.stop();
+                thread.join();
+            }
+        }
+    }
+
+    private static ImmutableMap<String, String> regtest(int height) {
+        return ImmutableMap.of("network", "regtest", "short-chain", Integer.toString(height));
+    }
+
+    private Shell.Said live(String options) {
+        return live(options, Running.PATIENCE);
+    }
+
+    private Shell.Said live(String options, String headersWithin) {
+        String patience = " --answer-within 5min --block-within 5min --headers-within " + headersWithin;
+        return Shell.in(directory).run(("live bitcoin " + options + patience).split(" ", -1));
+    }
+
+    private static JsonNode json(Shell.Said said) {
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"core", "knots", "btcd", "bcoin"})
+    void fetchesABlockFromEachImplementation(String family) throws Exception {
+        MainNetwork.blocks();
+        serving(ImmutableMap.of("family", family, "short-chain", "300"), node -> {
+            String headersWithin = family.equals("btcd") ? "3s" : Running.PATIENCE; // btcd never sends them
+            Shell.Said said = live("127.0.0.1:1," + node + " --su-id 1230170 --json", headersWithin);
+
+            JsonNode report = json(said);
+            assertEquals(ExitCode.OK, said.exitCode(), said.err());
+            assertEquals(
+                    "00000000d1145790a8694403d4063f323d499e655c83426834d4ce2f8dd4a2ee",
+                    report.get("block").get("hash").asString());
+            assertEquals(
+                    "00000000c9ec538cab7f38ef9c67a95742f56ab07b0a37c5be6b02808dbfb4e0",
+                    report.get("next-block").get("hash").asString());
+            assertEquals(
+                    "refused", report.get("failed-peers").get(0).get("failure").asString());
+            assertEquals(
+                    !family.equals("btcd"), report.get("source").get("linked").asBoolean());
+        });
+    }
+
+    /** What real nodes did with an old block of a chain without witnesses, as far as nothing depends on chance. */
+    @ParameterizedTest
+    @CsvSource({"core, disconnected", "btcd, rejected"})
+    @Tag("proof")
+    void reportsTheReactionToTheTamperedBlock(String family, String reaction) throws Exception {
+        serving(ImmutableMap.of("family", family, "network", "regtest-presegwit"), node -> {
+            Shell.Said said =
+                    live(node + " --network regtest --height 151 --submit --mine --verdict-within 10s --json");
+
+            JsonNode words = json(said).get("peers");
+            assertEquals(ExitCode.OK, said.exitCode(), said.err());
+            assertEquals("header-untouched", words.get(0).get("block").asString());
+            assertEquals(reaction, words.get(0).get("reaction").asString());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, 170, checked", "300, 170, proven", "1999, 301, checked", "4312, 4312, proven"})
+    void callsAHeightProvenOnlyBelowAKnownBlock(int tip, int height, String word) throws Exception {
+        MainNetwork.blocks();
+        serving(
+                ImmutableMap.of("short-chain", Integer.toString(tip)),
+                node -> live(node + " --height " + height).assertSays(ExitCode.OK, word + ": " + height + " headers"));
+    }
+
+    @Test
+    void doesNotTakeAnOrdinaryRegtestNodeForMain() throws Exception {
+        serving(
+                ImmutableMap.of("family", "bcoin", "network", "regtest"),
+                node -> live(node + " --height 151").assertSays(ExitCode.UNREACHABLE, "(wrong-network)"));
+    }
+
+    @Test
+    void followsAReferralToRegtestAndRecordsThatRun() throws Exception {
+        serving(ImmutableMap.of("network", "regtest", "replaces-main", "true"), node -> {
+            Shell.Said said = live(node + " --height 151 --record visit.rec");
+
+            said.assertSays(
+                    ExitCode.OK,
+                    "in place of the main network",
+                    "block 151 of regtest",
+                    "meets the target by luck, as 1 in 2 does here");
+            assertFalse(said.out().contains("no block") || said.out().contains("no peer delivered"), said.out());
+
+            Shell.in(directory).run("replay", "visit.rec").assertSays(ExitCode.OK, "identical");
+            live(node + " --height 151 --network main").assertSays(ExitCode.UNREACHABLE, "(wrong-network)");
+        });
+    }
+
+    @Test
+    void reportsWhyEachPeerFailed() throws Exception {
+        serving(regtest(100), node -> {
+            Shell.Said said = live("127.0.0.1:1," + node + " --network regtest --height 170");
+
+            assertEquals(ExitCode.UNREACHABLE, said.exitCode());
+            assertTrue(said.complaints().contains("no peer delivered the block: 127.0.0.1:1 (refused): "), said.err());
+            assertTrue(said.complaints().contains("(too-short): its chain ends at height 100, below 170"), said.err());
+        });
+    }
+
+    @Test
+    void replaysItsRecording() throws Exception {
+        serving(regtest(300), node -> {
+            assertEquals(
+                    ExitCode.OK,
+                    live(node + " --network regtest --height 170 --record visit.rec")
+                            .exitCode());
+
+            Shell.Said said = Shell.in(directory).run("replay", "visit.rec");
+
+            assertEquals(ExitCode.OK, said.exitCode(), said.err());
+            assertTrue(said.out().contains("identical"), said.out());
+        });
+    }
+
+    @Test
+    void limitsLinesTo100Columns() throws Exception {
+        serving(regtest(200), node -> {
+            Shell.Said said = live(node + " --network regtest --height 170");
+
+            assertTrue(
+                    said.out()
+                            .lines()
+                            .filter(line -> !line.startsWith("  next "))
+                            .allMatch(line -> line.codePointCount(0, line.length()) <= PlainText.WIDTH),
+                    said.out());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "127.0.0.1:1 --height 1 --submit | --yes-on-main",
+                "127.0.0.1:1 --height 1 --su-id 2 | --height and --su-id cannot be combined",
+                "127.0.0.1:1 | give either --height N or --su-id ID",
+                "127.0.0.1:1 --height 1 --modulo 7 | --modulo requires --su-id",
+                "127.0.0.1:0 --height 1 | port 0 cannot be reached",
+                "127.0.0.1:1 --height 1 --offline shipped | give either HOST:PORT or --offline FILE",
+                "127.0.0.1:1 --height 1 --index 1 | --index requires --offline FILE",
+                "127.0.0.1:1 --su-id 1 --modulo 0 | --modulo 0: "
+            })
+    void rejectsInvalidOptions(String options, String sentence) {
+        Shell.Said said = live(options);
+
+        assertEquals(ExitCode.USAGE, said.exitCode());
+        assertTrue(said.complaints().contains(sentence), said.err());
+    }
+
+    @Test
+    void tracesMessagesOnRequest() throws Exception {
+        serving(regtest(10), node -> {
+            Shell.Said said = live(node + " --network regtest --height 5 --trace --json");
+
+            assertEquals(5, json(said).get("height").asInt());
+            assertEquals(0, json(said).get("failed-peers").size());
+            assertTrue(said.err().matches("(?s).*> version: .*< verack\\R.*> getdata: .*< block: .*"), said.err());
+        });
+    }
+
+    /** As Bitcoin Core does with a client of another network. */
+    @Test
+    void namesRegtestIfANodeClosesTheConnection() throws IOException {
+        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Running client = Shell.in(directory)
+                        .start("live", "bitcoin", "127.0.0.1:" + node.getLocalPort(), "--height", "1")) {
+            try (Socket accepted = node.accept()) {
+                assertEquals(0xf9, accepted.getInputStream().read());
+            }
+
+            client.prints("UNREACHABLE").stop().assertSays(ExitCode.UNREACHABLE, "give --network regtest");
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package dsim.scenarios.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ObjectArrays;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Program;
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member of lab 2 against a GCD that says what the published one said, byte for byte. */
+class LiveBullyIT {
+
+    /** {@code ('JOIN', ((20, 1234567), ('127.0.0.1', port)))} up to the port, and after it. */
+    private static final String JOIN =
+            "80049526000000000000008c044a4f494e944b144a87d6120086948c093132372e302e302e31944d";
+
+    private static final String JOIN_END = "8694869486942e";
+
+    private static final int PORT_BYTES = 2;
+
+    @TempDir
+    private Path directory;
+
+    private final ExecutorService servers = Executors.newCachedThreadPool();
+
+    @AfterEach
+    void stop() {
+        servers.shutdownNow();
+    }
+
+    private static ServerSocket port() throws IOException {
+        return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    }
+
+    private Future<String> answers(ServerSocket port, String answer) {
+        return servers.submit(() -> {
+            try (Socket client = port.accept()) {
+                byte[] asked = client.getInputStream().readNBytes((JOIN.length() + JOIN_END.length()) / 2 + PORT_BYTES);
+                client.getOutputStream().write(HexFormat.of().parseHex(answer));
+                return HexFormat.of().formatHex(asked);
+            }
+        });
+    }
+
+    private static String[] member(int gcdPort, String identity, String... more) {
+        String line = "live bully --gcd 127.0.0.1:%d --identity %s --answer-within 5min --coordinator-within 10min";
+        return ObjectArrays.concat(
+                String.format(Locale.ROOT, line, gcdPort, identity).split(" ", -1), more, String.class);
+    }
+
+    @Test
+    void joinsLikeThePythonPeerAndLeadsAlone() throws Exception {
+        try (ServerSocket gcd = port()) {
+            Future<String> asked =
+                    answers(gcd, "8004951e000000000000007d944b144a87d6120086948c093132372e302e302e31944d51c38694732e");
+
+            Shell.Said said =
+                    Shell.in(directory).runUntil("p1 is the new coordinator", member(gcd.getLocalPort(), "20,1234567"));
+
+            assertTrue(asked.get().startsWith(JOIN) && asked.get().endsWith(JOIN_END), asked.get());
+            assertEquals(ExitCode.OK, said.exitCode(), said.err());
+        }
+    }
+
+    @Test
+    void endsItsElectionWhenItFollowsAnotherProgram() {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0");
+                Running leader = shell.start(member(gcd.port(), "300,3000000"))) {
+            leader.prints("is the new coordinator");
+
+            Shell.Said said = shell.runUntil("follows 300/3000000", member(gcd.port(), "20,1234567"));
+
+            said.assertSays(
+                    ExitCode.OK,
+                    " 300/3000000 1 (ELECTION 1)",
+                    "(leaderless 1, agreed 1, elections 1, restarted 0)",
+                    "At the end, the leader is 300/3000000, a member of another program.");
+            assertTrue(said.out().matches("(?s).*\\nTimeline\\n[^\\n]*\\n[ 0-9.]+ 300/3000000\\n.*"), said.out());
+            assertFalse(said.out().contains("PASS") || said.out().contains("ELECTION to 127.0.0.1"), said.out());
+        }
+    }
+
+    @Test
+    void isUnreachableIfTheGcdRejectsIt() throws Exception {
+        try (ServerSocket gcd = port()) {
+            answers(gcd, "8004951d000000000000008c19556e6578706563746564206d6573736167653a2048454c4c4f942e");
+
+            Shell.Said said = Shell.in(directory).run(member(gcd.getLocalPort(), "20,1234567"));
+
+            assertEquals(ExitCode.UNREACHABLE, said.exitCode());
+            assertTrue(said.out().contains("  UNREACHABLE  "), said.out());
+            assertTrue(said.complaints().contains("try another --dialect"), said.err());
+        }
+    }
+
+    @Test
+    void isNoPassIfCtrlCEndsItWithoutAGcd() throws Exception {
+        Process process = Program.process(directory, member(1, "20,1234567"));
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            assertTrue(out.lines().anyMatch(line -> line.contains("cannot reach")));
+
+            Program.signal(process, "INT");
+
+            String report = out.lines().collect(Collectors.joining("\n"));
+            assertTrue(report.contains("UNREACHABLE"), report);
+            assertFalse(report.contains("PASS"), report);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void isRegisteredAsABotWithItsRealAddress() {
+        Shell.Said said = Shell.in(directory).runUntil(" registers ", "serve", "gcd", "--port", "0", "--bots", "1");
+
+        Matcher bot = Pattern.compile("bot1( at 127\\.0\\.0\\.1:[0-9]+)").matcher(said.out());
+        assertTrue(bot.find(), said.out());
+        assertTrue(
+                said.out().lines().anyMatch(line -> line.contains(" registers ") && line.contains(bot.group(1))),
+                said.out());
+    }
+
+    @Test
+    void isUnreachableWithoutAGcd() throws Exception {
+        ServerSocket gone = port();
+        gone.close();
+
+        Shell.Said said =
+                Shell.in(directory).run(member(gone.getLocalPort(), "20,1234567", "--for", "100ms", "--json"));
+
+        assertEquals(ExitCode.UNREACHABLE, said.exitCode());
+        assertTrue(said.out().contains("\"verdict\": \"unreachable\""), said.out());
+    }
+}

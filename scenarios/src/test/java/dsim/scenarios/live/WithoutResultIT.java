@@ -1,0 +1,156 @@
+package dsim.scenarios.live;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Program;
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients whose time is over before they have a result, and programs that do not understand each other. */
+class WithoutResultIT {
+    private static final String BYTES = "\"input\": \"bytes\"";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private String[] words(String command, ServerSocket server) throws IOException {
+        String address = "127.0.0.1:" + server.getLocalPort();
+        Files.writeString(directory.resolve("seeds"), address);
+        Files.writeString(directory.resolve("table.csv"), "id,name,team,year\nquill,Ada,Owls,2001\n");
+        Shell.in(directory).run("torrent-make", "table.csv", "--tracker", "http://" + address, "--out", "x.torrent");
+        return ("live " + command.replace("SERVER", address)).split(" ", -1);
+    }
+
+    private Shell.Said live(String command, ServerSocket server) throws IOException {
+        return Shell.in(directory).run(words(command, server));
+    }
+
+    /** Runs a client until it has taken an input of which it prints nothing. */
+    private Shell.Said liveUntil(String input, String command, ServerSocket server) throws IOException {
+        try (Running client = Shell.in(directory).start(words(command + " --record client.rec", server))) {
+            return client.records(directory.resolve("client.rec"), input).stop();
+        }
+    }
+
+    private static ServerSocket server() throws IOException {
+        return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "arbitrage SERVER",
+                "berkeley SERVER",
+                "berkeley-node SERVER",
+                "bitcoin SERVER --height 1",
+                "bully --gcd SERVER",
+                "chord --join SERVER",
+                "chord-get SERVER key",
+                "chord-put SERVER table.csv",
+                "chord-remove SERVER key",
+                "cristian SERVER",
+                "gcd SERVER",
+                "gossip-peer --seeds seeds",
+                "torrent-fetch x.torrent --out copy",
+                "torrent-seed x.torrent --dir .",
+                "uppercase SERVER text"
+            })
+    void failAtASilentServer(String command) throws IOException {
+        try (ServerSocket silent = server()) {
+            live(command + " --for 100ms", silent).assertSays(ExitCode.UNREACHABLE);
+        }
+    }
+
+    /** For some clients the answer is malformed, for others the beginning of a message. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "berkeley SERVER",
+                "chord-get SERVER key",
+                "chord --join SERVER --answer-within 5min",
+                "cristian SERVER --answer-within 5min",
+                "gcd SERVER --gcd-within 5min",
+                "bully --gcd SERVER --answer-within 5min --coordinator-within 10min",
+                "gossip-peer --seeds seeds --answer-within 5min --liveness-every never"
+            })
+    void nameTheDialectAtAServerThatAnswersOtherwise(String command) throws IOException {
+        try (ServerSocket server = server()) {
+            answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
+
+            liveUntil(BYTES, command, server).assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+        }
+    }
+
+    private static void answerOnce(ServerSocket server, byte[] answer) {
+        new Thread(() -> {
+                    try (Socket client = server.accept()) {
+                        client.getOutputStream().write(answer);
+                        client.getInputStream().readAllBytes();
+                    } catch (IOException e) {
+                        // the client resets the connection
+                    }
+                })
+                .start();
+    }
+
+    /** The answers are those of the published daemons. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        gcd SERVER         | Malformed message                          | use 'live bully 127.0.0.1:
+        bully --gcd SERVER | Unexpected message: ('JOIN', ((1, 2), ())) | use 'live gcd 127.0.0.1:
+        bully --gcd SERVER | Unexpected message: JOIN                   | f25 HOWDY)
+        bully --gcd SERVER | Only local group members currently allowed | on its machine, with the address 127.0.0.1:
+        """)
+    void sayWhatHelpsIfAGcdRefuses(String command, String answer, String hint) throws IOException {
+        try (ServerSocket gcd = server()) {
+            answerOnce(gcd, ("V" + answer + "\n.").getBytes(StandardCharsets.US_ASCII)); // a pickle of protocol 0
+
+            String patience = command.startsWith("gcd")
+                    ? " --gcd-within 5min"
+                    : " --answer-within 5min --coordinator-within 10min";
+
+            live(command + patience, gcd).assertSays(ExitCode.UNREACHABLE, hint);
+        }
+    }
+
+    @Test
+    void areNotThoseWhoseServerAnswersAndKeepsTheConnection() throws IOException {
+        try (ServerSocket server = server()) {
+            answerOnce(server, "TEXT".getBytes(StandardCharsets.US_ASCII));
+
+            liveUntil(BYTES, "uppercase SERVER text --transport tcp --answer-within 5min", server)
+                    .assertSays(ExitCode.OK, "answer TEXT");
+        }
+    }
+
+    @Test
+    void sayThatTheTrackerIsDown() throws IOException {
+        ServerSocket gone = server();
+        gone.close();
+
+        liveUntil("REFUSED", "torrent-fetch x.torrent --out copy", gone)
+                .assertSays(ExitCode.UNREACHABLE, "has not answered: connection refused");
+    }
+
+    @Test
+    void areNamedByTheServerThatTurnsThemAway() throws IOException {
+        try (Program node = Program.dsim(directory, "live", "chord")) {
+            Shell.in(directory)
+                    .run("live", "chord-get", "127.0.0.1:" + node.port(), "key", "--dialect", "f24")
+                    .assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+
+            node.prints("node turns away 127.0.0.1:");
+        }
+    }
+}

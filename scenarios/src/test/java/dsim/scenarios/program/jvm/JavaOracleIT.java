@@ -1,0 +1,128 @@
+package dsim.scenarios.program.jvm;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.io.Resources;
+import dsim.scenarios.cli.Main;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Programs print in the simulator what they print on a real JVM with loopback, with this JDK and with the newer ones that are here. */
+@Tag("proof")
+@EnabledOnOs(OS.LINUX)
+class JavaOracleIT {
+
+    static final ImmutableList<String> PROGRAMS =
+            ImmutableList.of("Sockets", "Channels", "Concurrency", "Storage", "Services", "Classes", "Resources");
+
+    private static final Pattern PRINTED = Pattern.compile("(?m)^ *[0-9.]+ s  a: (.*)");
+
+    private static final Pattern FOLD = Pattern.compile("\n {10,}");
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Arguments> programs() throws IOException {
+        return jdks().stream().flatMap(jdk -> PROGRAMS.stream().map(program -> Arguments.of(jdk, program)));
+    }
+
+    /** Also JDK 21 and 25, where {@code JAVA21_HOME} and {@code JAVA25_HOME} say or where Debian puts them. */
+    private static Set<Path> jdks() throws IOException {
+        Set<Path> homes = new LinkedHashSet<>(List.of(Path.of(System.getProperty("java.home"))));
+        for (String release : List.of("21", "25")) {
+            Stream<String> installed = Stream.of(
+                            Objects.requireNonNullElse(new File("/usr/lib/jvm").listFiles(), new File[0]))
+                    .filter(home -> home.getName().contains("-" + release + "-"))
+                    .map(File::toString)
+                    .sorted();
+            Stream.concat(Stream.ofNullable(System.getenv("JAVA" + release + "_HOME")), installed)
+                    .map(Path::of)
+                    .filter(home -> Files.isExecutable(home.resolve("bin/javac")))
+                    .findFirst()
+                    .ifPresent(homes::add);
+        }
+        return homes;
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void printsWhatTheProgramPrintsWithoutIt(Path jdk, String program) throws Exception {
+        Path lab = Files.createDirectory(directory.resolve("lab"));
+        for (String file : List.of(program + ".java", "Probe.java")) {
+            Files.write(
+                    lab.resolve(file),
+                    Resources.toByteArray(Resources.getResource("dsim/scenarios/program/jvm/oracle/" + file)));
+        }
+        Files.writeString(lab.resolve("given.txt"), "given\n");
+        Files.writeString(directory.resolve("s.yaml"), "stop: {at: 1h}\nnodes: {a: {java: lab/" + program + ".java}}");
+        Map<String, String> before = contentOf(lab);
+
+        String narration = call(
+                directory,
+                jdk,
+                "java",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "run",
+                "s.yaml",
+                "--narrate");
+
+        assertEquals(before, contentOf(lab));
+        call(lab, jdk, "javac", "-J-XX:TieredStopAtLevel=1", "-d", "../classes", program + ".java");
+        assertEquals(
+                call(lab, jdk, "java", "-cp", "../classes:.", program).lines().toList(),
+                PRINTED.matcher(FOLD.matcher(narration).replaceAll(" "))
+                        .results()
+                        .map(line -> line.group(1))
+                        .toList());
+    }
+
+    private static Map<String, String> contentOf(Path folder) throws IOException {
+        Map<String, String> content = new TreeMap<>();
+        for (File file : requireNonNull(folder.toFile().listFiles())) {
+            content.put(file.getName(), file.lastModified() + Files.readString(file.toPath()));
+        }
+        return content;
+    }
+
+    private static String call(Path cwd, Path jdk, String tool, String... arguments) throws Exception {
+        Process process = new ProcessBuilder(
+                        Lists.asList(jdk.resolve("bin/" + tool).toString(), arguments))
+                .directory(cwd.toFile())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            CompletableFuture.delayedExecutor(10, TimeUnit.MINUTES).execute(process::destroyForcibly);
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertEquals(0, process.waitFor(), output);
+            return output;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dsim.scenarios.program.jvm;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.base.Splitter;
+import dsim.scenarios.cli.Main;
+import dsim.scenarios.testkit.JavaLab;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The record of a Java program replays in other places, and with later releases. */
+@Tag("proof")
+@EnabledOnOs(OS.LINUX)
+class JavaPortabilityIT {
+
+    private static final Path RESOURCES = Path.of("src/test/resources");
+
+    /** The shell names the directories, since this JVM may lack a UTF-8 locale itself. */
+    private static final String REPLAY_ELSEWHERE = """
+            place=$PWD/$(printf 'expos\\303\\251 10:30')
+            mkdir "$place" && cp -R lab "$place/lab" && cd "$place/lab" &&
+            XDG_CACHE_HOME=$place/cache sh ../../dsim replay record --run-programs""";
+
+    @TempDir
+    private Path directory;
+
+    /** A cache with a colon has no image of the JDK, so this also compares nodes with and without the archive of classes. */
+    @Test
+    void ofAllOraclesInAFolderAndACacheWithASpaceAnAccentAndAColon() throws Exception {
+        JavaLab lab = new JavaLab(directory.resolve("lab"));
+        lab.copy(RESOURCES.resolve("dsim/scenarios/program/jvm/oracle"), "src");
+        lab.write("src/given.txt", "given\n");
+        lab.write(
+                "s.yaml",
+                Stream.concat(JavaOracleIT.PROGRAMS.stream(), Stream.of("Machine"))
+                        .map(name -> "  " + name + ": {java: src/" + name + ".java, host: " + name + "}\n")
+                        .collect(Collectors.joining("", "stop: {at: 1h}\nnodes:\n", "")));
+        lab.dsim("run s.yaml --narrate --out record").assertSays(0, "Machine > ../above.txt: written");
+        installLauncher();
+
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", REPLAY_ELSEWHERE)
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        shell.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));
+        shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process replay = shell.start();
+        CompletableFuture.delayedExecutor(10, TimeUnit.MINUTES).execute(replay::destroyForcibly);
+        String output = new String(replay.getInputStream().readAllBytes(), UTF_8);
+
+        assertEquals(0, replay.waitFor(), output);
+        assertTrue(output.contains("identical: "), output);
+    }
+
+    /** The script of a release, with a jar that only names the classes of this build. */
+    private void installLauncher() throws IOException {
+        Files.copy(Path.of("src/main/launcher/dsim"), directory.resolve("dsim"));
+        Manifest manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.put(Attributes.Name.MAIN_CLASS, Main.class.getName());
+        attributes.put(
+                Attributes.Name.CLASS_PATH,
+                Splitter.on(File.pathSeparator)
+                        .splitToStream(System.getProperty("java.class.path"))
+                        .map(entry -> Path.of(entry).toUri().toString())
+                        .collect(Collectors.joining(" ")));
+        new JarOutputStream(Files.newOutputStream(directory.resolve("dsim.jar")), manifest).close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+    void ofARelease(String release) throws IOException {
+        assumeTrue(System.getProperty("java.version").equals("17.0.15"), "digests differ between JDKs");
+        JavaLab lab = new JavaLab(directory);
+        lab.copy(RESOURCES.resolve("releases/" + release + "/java"), "");
+
+        lab.dsim("replay record --run-programs").assertSays(0, "identical: ");
+    }
+}

@@ -1,0 +1,122 @@
+package dsim.scenarios.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Ticker;
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.cli.Main;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Inputs;
+import dsim.scenarios.cli.console.Invocation;
+import dsim.scenarios.cli.console.Screen;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/** Calls commands in this process, in a directory of their own, with a constant clock. */
+public final class Shell {
+
+    public static final Ticker STOPPED = new Ticker() {
+        @Override
+        public long read() {
+            return 0;
+        }
+    };
+
+    private final Path directory;
+    private final Ticker clock;
+    private final ImmutableMap<String, String> environment;
+    private final Supplier<AlgorithmRegistry> algorithms;
+
+    private Shell(
+            Path directory,
+            Ticker clock,
+            ImmutableMap<String, String> environment,
+            Supplier<AlgorithmRegistry> algorithms) {
+        this.directory = directory;
+        this.clock = clock;
+        this.environment = environment;
+        this.algorithms = algorithms;
+    }
+
+    public static Shell in(Path directory) {
+        return new Shell(directory, STOPPED, ImmutableMap.of(), AlgorithmRegistry::ofClassPath);
+    }
+
+    public Shell with(Ticker other) {
+        return new Shell(directory, other, environment, algorithms);
+    }
+
+    public Shell with(String variable, String value) {
+        return new Shell(directory, clock, ImmutableMap.of(variable, value), algorithms);
+    }
+
+    public Shell with(AlgorithmRegistry other) {
+        return new Shell(directory, clock, environment, () -> other);
+    }
+
+    /** What a command said. */
+    public record Said(int exitCode, String out, String err) {
+
+        /** Asserts the exit code, and parts of the output in which any white space is one blank. */
+        public void assertSays(int expectedCode, String... parts) {
+            String all = out + err;
+            assertEquals(expectedCode, exitCode, all);
+            for (String part : parts) {
+                assertTrue(all.replaceAll("\\s+", " ").contains(part), "'" + part + "' is missing in:\n" + all);
+            }
+        }
+
+        /** The complaints, each in one line again. */
+        public String complaints() {
+            return err.replace("\n      ", " ");
+        }
+    }
+
+    public Said run(String... args) {
+        StringWriter out = new StringWriter();
+        Said said = run(new PrintWriter(out), args);
+        return new Said(said.exitCode(), out.toString(), said.err());
+    }
+
+    /** Calls a command whose results go elsewhere. */
+    public Said run(PrintWriter out, String... args) {
+        StringWriter err = new StringWriter();
+        int exitCode = Main.run(console(out, new PrintWriter(err)), args);
+        return new Said(exitCode, "", err.toString());
+    }
+
+    /** Starts a live command, which runs beside the test. */
+    public Running start(String... args) {
+        return new Running((out, err) -> Main.run(console(out, err), args));
+    }
+
+    /** Runs a live command until it has printed a text. */
+    public Said runUntil(String text, String... args) {
+        try (Running command = start(args)) {
+            return command.prints(text).stop();
+        }
+    }
+
+    public Console console() {
+        return console(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+    }
+
+    private Console console(PrintWriter out, PrintWriter err) {
+        return new Console(
+                out,
+                err,
+                false,
+                new Screen(false, environment),
+                clock,
+                directory,
+                environment,
+                Invocation.byName(),
+                algorithms.get(),
+                new Inputs());
+    }
+}
