@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import dsim.random.Mix;
-import dsim.scenarios.cli.Main;
+import dsim.scenarios.cli.InProcess;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Inputs;
@@ -96,7 +96,7 @@ class LiveTorrentIT {
     private String start(String... args) throws IOException {
         PipedReader reader = new PipedReader(1 << 16);
         PrintWriter out = new PrintWriter(new PipedWriter(reader));
-        background.execute(() -> Main.run(
+        background.execute(() -> InProcess.run(
                 new Console(
                         out,
                         new PrintWriter(new StringWriter()),

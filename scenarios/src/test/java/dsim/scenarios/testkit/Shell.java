@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
-import dsim.scenarios.cli.Main;
+import dsim.scenarios.cli.InProcess;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Inputs;
 import dsim.scenarios.cli.console.Invocation;
@@ -86,13 +86,13 @@ public final class Shell {
     /** Calls a command whose results go elsewhere. */
     public Said run(PrintWriter out, String... args) {
         StringWriter err = new StringWriter();
-        int exitCode = Main.run(console(out, new PrintWriter(err)), args);
+        int exitCode = InProcess.run(console(out, new PrintWriter(err)), args);
         return new Said(exitCode, "", err.toString());
     }
 
     /** Starts a live command, which runs beside the test. */
     public Running start(String... args) {
-        return new Running((out, err) -> Main.run(console(out, err), args));
+        return new Running((out, err) -> InProcess.run(console(out, err), args));
     }
 
     /** Runs a live command until it has printed a text. */
