@@ -31,12 +31,12 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
         return runs.stream().mapToLong(ImmutableList::size).sum();
     }
 
-    /** The worst verdict of any point. */
+    /** The worst verdict of any point. A sweep that was interrupted before its first run ended has tested nothing. */
     public Status outcome() {
         return Stream.of(Status.FAIL, Status.VACUOUS)
                 .filter(verdict -> firstPointWith(verdict).isPresent())
                 .findFirst()
-                .orElse(Status.PASS);
+                .orElse(count() == 0 ? Status.VACUOUS : Status.PASS);
     }
 
     /** The index of the first point with a verdict. A point that an interrupted sweep has not reached has none. */
