@@ -18,9 +18,9 @@ nodes:
 
 expect:
   - {always: loops-pay}
-  - {at: end, metric: arbitrage.missed, max: 5}
+  - {at: end, metric: arbitrage.missed, max: 5, as-written: true}
   - {at: end, metric: arbitrage.precision, min: 100%}
-  - {at: end, metric: arbitrage.recall, min: 85%, says: "The detectors find {value} of the planted cycles."}
-  - {at: end, metric: arbitrage.delay, max: 1.5s}
+  - {at: end, metric: arbitrage.recall, min: 85%, as-written: true, says: "The detectors find {value} of the planted cycles."}
+  - {at: end, metric: arbitrage.delay, max: 1.5s, as-written: true}
 
 measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities]

@@ -19,6 +19,6 @@ nodes:
 
 expect:
   - {always: loops-pay}
-  - {at: end, metric: arbitrage.recall, min: 60%, max: 66.7%}
+  - {at: end, metric: arbitrage.recall, min: 60%, max: 66.7%, as-written: true}
 
 measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities, arbitrage.precision]

@@ -26,7 +26,7 @@ nodes:
 
 expect:
   - {eventually: block-fetched, within: 60s}
-  - {at: end, metric: fetch.duration, min: 1s, max: 60s}
-  - {at: end, metric: peers.failed, max: 0}
+  - {at: end, metric: fetch.duration, min: 1s, max: 60s, as-written: true}
+  - {at: end, metric: peers.failed, max: 0, as-written: true}
 
 measure: [fetch.duration, peers.failed, messages.bytes, messages.by-type]

@@ -37,6 +37,6 @@ faults:
 
 expect:
   - {eventually: block-fetched, within: 30s}
-  - {at: end, metric: peers.failed, min: 3, max: 3}
+  - {at: end, metric: peers.failed, min: 3, max: 3, as-written: true}
 
 measure: [fetch.duration, peers.failed]

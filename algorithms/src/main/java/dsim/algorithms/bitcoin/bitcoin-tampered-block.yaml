@@ -38,6 +38,6 @@ expect:
   - {eventually: tips-agree, within: 30s}
   - {at: end, metric: best-blocks, min: 1, max: 1}
   - {at: end, metric: tampered.spread, max: 0}
-  - {at: end, metric: blocks.relayed, min: 49, max: 49, says: "Nodes accept a block from another node {value} times."}
+  - {at: end, metric: blocks.relayed, min: 49, max: 49, as-written: true, says: "Nodes accept a block from another node {value} times."}
 
 measure: [tampered.spread, blocks.relayed, hops]

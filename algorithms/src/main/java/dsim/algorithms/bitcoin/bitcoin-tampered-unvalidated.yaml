@@ -17,4 +17,4 @@ expect:
   - {sometimes: tampered-taken}
   - {eventually: tips-agree, within: 30s}
   - {at: end, metric: best-blocks, min: 1, max: 1}
-  - {at: end, metric: tampered.spread, min: 50, max: 50}
+  - {at: end, metric: tampered.spread, min: 50, max: 50, as-written: true}

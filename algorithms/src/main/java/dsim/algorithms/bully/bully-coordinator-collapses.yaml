@@ -27,6 +27,6 @@ workload:
 expect:
   - {always: at-most-one-leader}
   - {eventually: leader-agreed, within: 3s, after: crash}
-  - {at: end, metric: messages.sent, min: 34, max: 34}
+  - {at: end, metric: messages.sent, min: 34, max: 34, as-written: true}
 
 measure: [election.messages, election.duration, election.count]

@@ -23,7 +23,7 @@ nodes:
 expect:
   - {always: at-most-one-leader}
   - {always: lower-never-leads}
-  - {eventually: leader-agreed, within: 200ms}
-  - {at: end, metric: election.messages, min: 23, max: 44}
+  - {eventually: leader-agreed, within: 200ms, as-written: true}
+  - {at: end, metric: election.messages, min: 23, max: 44, as-written: true}
 
 measure: [election.messages, election.duration, election.count]

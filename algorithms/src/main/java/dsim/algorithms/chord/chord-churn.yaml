@@ -23,6 +23,6 @@ nodes:
 
 expect:
   - {at: end, metric: chord.failures, max: 1%}
-  - {at: end, metric: chord.timeouts, max: 0.5, says: "On average, a lookup waits for {value} members that do not answer."}
+  - {at: end, metric: chord.timeouts, max: 0.5, as-written: true, says: "On average, a lookup waits for {value} members that do not answer."}
 
 measure: [chord.path-length, chord.timeouts, chord.failures, chord.maintenance]

@@ -19,7 +19,7 @@ faults:
 
 expect:
   - {at: end, metric: chord.failures, max: 2%}
-  - {at: end, metric: chord.path-length, min: 3.5, max: 4.5}
-  - {at: end, metric: chord.timeouts, min: 3.5, max: 6, says: "On average, a lookup waits for {value} members that do not answer."}
+  - {at: end, metric: chord.path-length, min: 3.5, max: 4.5, as-written: true}
+  - {at: end, metric: chord.timeouts, min: 3.5, max: 6, as-written: true, says: "On average, a lookup waits for {value} members that do not answer."}
 
 measure: [chord.path-length, chord.timeouts, chord.failures]

@@ -22,6 +22,6 @@ faults:
   - {at: 10s, crash: frank}
 
 expect:
-  - {eventually: ring-lost, within: 10s, after: crash}
+  - {eventually: ring-lost, within: 10s, after: crash, as-written: true}
 
 measure: [chord.maintenance]

@@ -19,4 +19,4 @@ workload:
 expect:
   - {always: lookups-right}
   - {finally: requests-done}
-  - {at: end, metric: chord.path-length, min: 2, max: 2}
+  - {at: end, metric: chord.path-length, min: 2, max: 2, as-written: true}

@@ -15,7 +15,7 @@ faults:
   - {at: 20s, for: 40s, partition: {of: n, into: 2}}
 
 expect:
-  - {eventually: separate-rings, within: 30s, after: partition}
-  - {eventually: separate-rings, within: 50s, after: heal}
+  - {eventually: separate-rings, within: 30s, after: partition, as-written: true}
+  - {eventually: separate-rings, within: 50s, after: heal, as-written: true}
 
 measure: [chord.maintenance]

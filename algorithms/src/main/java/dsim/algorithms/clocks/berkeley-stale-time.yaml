@@ -18,6 +18,6 @@ nodes:
 
 expect:
   - {always: within-bound}
-  - {at: end, metric: clock.skew, min: 6s, max: 7s}
+  - {at: end, metric: clock.skew, min: 6s, max: 7s, as-written: true}
 
 measure: [clock.offset, clock.skew]

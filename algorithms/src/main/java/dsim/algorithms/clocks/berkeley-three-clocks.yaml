@@ -15,6 +15,6 @@ nodes:
 
 expect:
   - {at: end, metric: clock.skew, max: 1ms}
-  - {at: end, metric: clock.offset, min: 299999ms, max: 300001ms}
+  - {at: end, metric: clock.offset, min: 299999ms, max: 300001ms, as-written: true}
 
 measure: [clock.offset, messages.by-type]

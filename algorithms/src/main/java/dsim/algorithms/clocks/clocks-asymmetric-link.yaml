@@ -17,6 +17,6 @@ nodes:
 
 expect:
   - {always: within-bound, says: "The error of each estimate is within the bound that the client computes."}
-  - {at: end, metric: clock.skew, min: 39999us, max: 40001us}
+  - {at: end, metric: clock.skew, min: 39999us, max: 40001us, as-written: true}
 
 measure: [clock.error]

@@ -24,7 +24,7 @@ expect:
   - {always: within-bound}
   - {always: clocks-within-bound,
      says: "Each clock is within its claimed bound, so the order is certain if the time stamps differ by more than both bounds together."}
-  - {at: end, metric: clock.bound, max: 70ms}
-  - {at: end, metric: clock.skew, max: 39ms}
+  - {at: end, metric: clock.bound, max: 70ms, as-written: true}
+  - {at: end, metric: clock.skew, max: 39ms, as-written: true}
 
 measure: [clock.error, clock.offset]

@@ -21,6 +21,6 @@ nodes:
 expect:
   - {always: within-bound}
   - {always: clocks-within-bound}
-  - {at: end, metric: clock.skew, max: 10010us}
+  - {at: end, metric: clock.skew, max: 10010us, as-written: true}
 
 measure: [clock.skew, clock.offset, clock.error]

@@ -24,7 +24,7 @@ faults:
   - {at: 1ms, crash: dead}
 
 expect:
-  - {at: end, metric: messages.sent, min: 10, max: 10}
-  - {at: end, metric: greetings.failed, min: 3, max: 3}
+  - {at: end, metric: messages.sent, min: 10, max: 10, as-written: true}
+  - {at: end, metric: greetings.failed, min: 3, max: 3, as-written: true}
 
 measure: [messages.by-type]

@@ -29,6 +29,6 @@ nodes:
 expect:
   - {always: at-most-one-leader}
   - {finally: leader-agreed, says: "At the end, all running members that follow the protocol agree on a leader."}
-  - {at: end, metric: messages.dropped, min: 50, says: "{value} messages are dropped."}
+  - {at: end, metric: messages.dropped, min: 50, as-written: true, says: "{value} messages are dropped."}
 
 measure: [election.messages, election.duration, dropped.by-reason]

@@ -34,6 +34,6 @@ nodes:
 expect:
   - {finally: leader-agreed}
   - {always: lower-never-leads}
-  - {at: end, metric: election.messages, min: 133, max: 133}
+  - {at: end, metric: election.messages, min: 133, max: 133, as-written: true}
 
 measure: [election.messages, election.duration, election.count]

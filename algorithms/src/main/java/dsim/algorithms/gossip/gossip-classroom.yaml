@@ -25,5 +25,5 @@ expect:
      says: "A seed removes the crashed peer within {value}."}
   - {eventually: seeds-know, within: 46.2s, after: crash}
   - {at: end, metric: gossip.coverage, min: 100%}
-  - {at: end, metric: gossip.detection, min: 28s, max: 41.1s}
+  - {at: end, metric: gossip.detection, min: 28s, max: 41.1s, as-written: true}
   - {at: end, metric: seeds.wrong-degrees, max: 0}

@@ -36,4 +36,4 @@ expect:
   - {eventually: dead-reported, within: 41.1s, after: crash,
      says: "A seed removes the crashed peer within {value}."}
   - {at: end, metric: gossip.coverage, min: 100%}
-  - {at: end, metric: gossip.detection, min: 28s, max: 41.1s}
+  - {at: end, metric: gossip.detection, min: 28s, max: 41.1s, as-written: true}

@@ -25,8 +25,8 @@ faults:
 expect:
   - {always: no-duplicate-delivery}
   - {sometimes: everyone-heard}
-  - {at: end, metric: gossip.coverage, min: 60%, max: 85%}
-  - {at: end, metric: gossip.false-deaths, max: 50, says: "Live neighbours are declared dead {value} times."}
+  - {at: end, metric: gossip.coverage, min: 60%, max: 85%, as-written: true}
+  - {at: end, metric: gossip.false-deaths, max: 50, as-written: true, says: "Live neighbours are declared dead {value} times."}
   - {at: end, metric: overlay.components, max: 1}
 
 measure: [gossip.coverage, gossip.false-deaths, gossip.redundancy, gossip.latency, seeds.wrong-degrees]

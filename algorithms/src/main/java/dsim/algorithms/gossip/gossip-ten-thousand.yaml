@@ -26,7 +26,7 @@ workload:
 
 expect:
   - {always: no-duplicate-delivery, says: "No peer accepts a message twice."}
-  - {at: end, metric: overlay.edges, min: 29994, max: 29994}
+  - {at: end, metric: overlay.edges, min: 29994, max: 29994, as-written: true}
   - {at: end, metric: overlay.components, max: 1}
   - {at: end, metric: gossip.coverage, min: 100%}
   - {at: end, metric: seeds.wrong-degrees, max: 0}

@@ -24,6 +24,6 @@ workload:
 expect:
   - {always: at-most-one-leader}
   - {eventually: leader-agreed, within: 5s}
-  - {at: end, metric: election.messages, min: 16, max: 16}
+  - {at: end, metric: election.messages, min: 16, max: 16, as-written: true}
 
 measure: [election.messages, election.duration, election.count]

@@ -31,4 +31,4 @@ nodes:
 expect:
   - {always: peers-within-bandwidth}
   - {eventually: peers-complete, within: 1000s}
-  - {at: end, metric: download.slowdown, min: 1.1, says: "Peers that upload nothing need {value} times as long as the others."}
+  - {at: end, metric: download.slowdown, min: 1.1, as-written: true, says: "Peers that upload nothing need {value} times as long as the others."}

@@ -22,6 +22,6 @@ nodes:
 expect:
   - {always: no-piece-lost}
   - {eventually: peers-complete, within: 1600s}
-  - {at: end, metric: download.time, min: 60s, max: 150s}
+  - {at: end, metric: download.time, min: 60s, max: 150s, as-written: true}
   # The model is about a swarm. A peer that is alone with the seed needs 138 s, and would meet the bound above too.
-  - {at: end, metric: swarm.downloading, min: 1}
+  - {at: end, metric: swarm.downloading, min: 1, as-written: true}

@@ -17,5 +17,5 @@ faults:
   - {at: 0s, for: 1s, loss: {between: [unlucky, server], p: 100%}}
 
 expect:
-  - {at: end, metric: messages.dropped, min: 1, max: 1}
-  - {at: end, metric: messages.delivered, min: 2, max: 2}
+  - {at: end, metric: messages.dropped, min: 1, max: 1, as-written: true}
+  - {at: end, metric: messages.delivered, min: 2, max: 2, as-written: true}

@@ -14,4 +14,4 @@ nodes:
 
 expect:
   - {eventually: answered, within: 2100ms, after: start}
-  - {at: end, metric: messages.delivered, min: 4, max: 4}
+  - {at: end, metric: messages.delivered, min: 4, max: 4, as-written: true}

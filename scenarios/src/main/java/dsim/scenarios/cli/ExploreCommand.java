@@ -127,11 +127,12 @@ final class ExploreCommand implements Callable<Integer> {
                                     first.draft(),
                                     first.failure())
                             .shrink(() -> first, interruption));
-            Document document = new ExplorationReport(exploration, result)
-                    .document(
-                            failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
-                            interruption.isWanted())
-                    .withNext(failure.map(FailureFiles.Written::next).orElse(ImmutableList.of()));
+            Document document = reading.setAside()
+                    .addTo(new ExplorationReport(exploration, result)
+                            .document(
+                                    failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),
+                                    interruption.isWanted())
+                            .withNext(failure.map(FailureFiles.Written::next).orElse(ImmutableList.of())));
             files.print(console, document);
             files.write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());

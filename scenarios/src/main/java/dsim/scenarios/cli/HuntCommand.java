@@ -117,7 +117,7 @@ final class HuntCommand implements Callable<Integer> {
                         seedSearch::status,
                         () -> seedSearch.run(runs, isOver, console.isWatched() ? () -> {} : tenths::step));
             }
-            Document document = report(seedSearch, draft, stages, interruption);
+            Document document = reading.setAside().addTo(report(seedSearch, draft, stages, interruption));
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());

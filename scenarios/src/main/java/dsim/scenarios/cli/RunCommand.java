@@ -26,6 +26,7 @@ import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
@@ -134,13 +135,7 @@ final class RunCommand implements Callable<Integer> {
         files.check(console, live.program(console, reading));
         Optional<EventFile> events = log == LogFormat.JSON ? place.newEvents() : Optional.empty();
         try (Interruption interruption = new Interruption(console)) {
-            return run(
-                    scenario,
-                    Lists.transform(reading.warnings(), Diagnostic::sentence),
-                    plan,
-                    place,
-                    events,
-                    interruption);
+            return run(scenario, reading, plan, place, events, interruption);
         } finally {
             if (events.isPresent()) {
                 events.get().close();
@@ -154,7 +149,7 @@ final class RunCommand implements Callable<Integer> {
 
     private int run(
             Scenario scenario,
-            List<String> warnings,
+            ParseResult reading,
             RunPlan plan,
             RecordPlace place,
             Optional<EventFile> events,
@@ -181,16 +176,18 @@ final class RunCommand implements Callable<Integer> {
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
                 : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
+        List<String> warnings = Lists.transform(reading.warnings(), Diagnostic::sentence);
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
-        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result);
+        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, reading.setAside());
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {
-            files.write(report(result, timeline, warnings)
-                    .diagram(recorder.map(recorded ->
-                            recorded.diagram(result, again -> ScenarioRun.of(scenario, again, interruption))))
-                    .next(console.call().with(again()))
-                    .document());
+            files.write(reading.setAside()
+                    .addTo(report(result, timeline, warnings)
+                            .diagram(recorder.map(recorded ->
+                                    recorded.diagram(result, again -> ScenarioRun.of(scenario, again, interruption))))
+                            .next(console.call().with(again()))
+                            .document()));
         }
         return interruption.isWanted() ? ExitCode.INTERRUPTED : kept.failure().orElse(ExitCode.of(result.outcome()));
     }
@@ -220,14 +217,14 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
-    private void print(RunReport report, Kept kept, RunResult result) {
+    private void print(RunReport report, Kept kept, RunResult result, SetAside setAside) {
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
                                 .map(directory -> ProgramConsent.replay(directory, result.scenario()))
                                 .orElseGet(this::again)));
         Suspect.of(result).ifPresent(node -> report.next(console.call().with(again("--debug", node))));
-        Document document = report.document();
+        Document document = setAside.addTo(report.document());
         if (files.isJson()) {
             files.print(console, document);
             if (kept.failure().isPresent()) {

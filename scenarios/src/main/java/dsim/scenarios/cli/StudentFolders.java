@@ -142,6 +142,7 @@ final class StudentFolders {
             console.report("with the values that the class list gives " + student + ":");
         }
         Scenario scenario = source.valid(reading).orThrow();
+        reading.setAside().sentence().ifPresent(line -> console.report(student + ": " + line));
         if (!scenario.hasPrograms()) {
             throw new UsageException(
                     "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");

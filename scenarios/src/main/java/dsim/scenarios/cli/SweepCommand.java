@@ -23,6 +23,7 @@ import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
@@ -112,6 +113,9 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--md", description = "Prints the tables as Markdown and nothing else.")
     private boolean markdown;
 
+    /** The checks that are set aside at any point of the grid. */
+    private SetAside setAside = SetAside.NONE;
+
     SweepCommand(Console console) {
         this.console = console;
     }
@@ -143,6 +147,7 @@ final class SweepCommand implements Callable<Integer> {
         for (ImmutableMap<String, String> values : grid) {
             ParseResult reading = source.valid(options.nameOrFile(), overrides(values));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
+            setAside = setAside.and(reading.setAside());
             points.add(new SweepPoint(values, there, reading.definition().orElseThrow()));
         }
         return new SweepPlan(points.build(), all, target(scenario, all.size()));
@@ -302,7 +307,7 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     private void print(SweepReport report, SweepResult result, Path path) {
-        Document document = report.document();
+        Document document = setAside.addTo(report.document());
         if (markdown) {
             console.out().print(MarkdownPrinter.print(document));
         } else {

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param definition the same YAML without comments
  * @param draft the scenario as written, with overrides, for editing; present if there are no errors
  * @param sources the source of each value by path, such as {@code faults[0].at}; present if there are no errors
+ * @param setAside the checks that were removed, because they hold only for the scenario as written
  */
 public record ParseResult(
         Optional<Scenario> scenario,
@@ -28,7 +29,8 @@ public record ParseResult(
         Optional<String> resolved,
         Optional<String> definition,
         Optional<ScenarioDraft> draft,
-        ImmutableMap<String, SourceRange> sources) {
+        ImmutableMap<String, SourceRange> sources,
+        SetAside setAside) {
 
     static ParseResult broken(Diagnostics diagnostics) {
         return new ParseResult(
@@ -38,7 +40,8 @@ public record ParseResult(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                ImmutableMap.of());
+                ImmutableMap.of(),
+                SetAside.NONE);
     }
 
     /** The formatted errors, terminated by a line end; empty if there are none. */

@@ -21,6 +21,7 @@ final class ScenarioTree {
 
     private final ResourceLoader files;
     private final Diagnostics diagnostics;
+    private SetAside setAside = SetAside.NONE;
 
     ScenarioTree(ResourceLoader files, Diagnostics diagnostics) {
         this.files = files;
@@ -34,10 +35,17 @@ final class ScenarioTree {
             Optional.ofNullable(overrides.environment().get(Overrides.SEED_VARIABLE))
                     .ifPresent(
                             seed -> setSeed(Source.environment(Overrides.SEED_VARIABLE + "=" + seed), seed, scenario));
+            Tree.Mapping written = scenario.copy();
             overrides.set().forEach(set -> set(set, scenario));
+            setAside = setAside.and(SetAside.removeFrom(scenario, written));
             overrides.seed().ifPresent(seed -> setSeed(Source.commandLine("--seed " + seed), seed, scenario));
         });
         return tree;
+    }
+
+    /** The checks that merging has removed. */
+    SetAside setAside() {
+        return setAside;
     }
 
     /**
@@ -91,7 +99,11 @@ final class ScenarioTree {
             if (!scenario.text("scenario").equals(Optional.of(ScenarioReader.nameOf(file)))) {
                 scenario.remove("scenario"); // a variant is not named after its base
             }
+            Tree.Mapping written = scenario.copy();
             scenario.putAll(mapping);
+            setAside = mapping.value("expect").isPresent()
+                    ? SetAside.NONE
+                    : setAside.and(SetAside.removeFrom(scenario, written));
         });
         return whole;
     }

@@ -19,6 +19,7 @@ import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ProgramPaths;
+import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
@@ -246,7 +247,8 @@ public final class Submissions {
                 tree.remove("expected");
                 tree.value("expect").filter(Tree.Listing.class::isInstance).stream()
                         .flatMap(list -> ((Tree.Listing) list).items().stream())
-                        .forEach(check -> ((Tree.Mapping) check).remove("says"));
+                        .forEach(check ->
+                                ((Tree.Mapping) check).entries().keySet().removeAll(List.of("says", SetAside.KEY)));
             }
             Tree.Mapping network = (Tree.Mapping) tree.value("network").orElseThrow();
             if (stored.predatesTcpModels()) {

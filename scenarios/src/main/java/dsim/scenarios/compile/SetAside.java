@@ -1,0 +1,80 @@
+package dsim.scenarios.compile;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dsim.document.Answer;
+import dsim.document.Document;
+import dsim.document.Value;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The checks with {@code as-written: true} that were removed from a scenario, because an option or another file has changed it. A
+ * record contains the scenario without these checks, so its replay does not judge them either.
+ *
+ * @param checks the condition or the metric of each check, such as {@code messages.sent}
+ */
+public record SetAside(ImmutableSet<String> checks) {
+
+    public static final String KEY = "as-written";
+    public static final SetAside NONE = new SetAside(ImmutableSet.of());
+
+    private static final String EXPECT = "expect";
+    private static final int NAMED_MAX = 2;
+
+    /** The keys that describe the simulated system. A check that holds as written must hold with any seed. */
+    private static final ImmutableList<String> OF_SYSTEM =
+            ImmutableList.of("stop", "ties", "network", "nodes", "faults", ScenarioFormat.CHAOS, "workload");
+
+    private static final ImmutableList<String> SUBJECTS =
+            ImmutableList.of("always", "eventually", "finally", "sometimes", "metric", "linearizable");
+
+    /** Removes the checks that no longer apply from a changed scenario. A check that was changed too is meant for the new system. */
+    static SetAside removeFrom(Tree.Mapping changed, Tree.Mapping written) {
+        boolean isSame = OF_SYSTEM.stream()
+                .allMatch(key -> changed.value(key)
+                        .map(FlowText::of)
+                        .equals(written.value(key).map(FlowText::of)));
+        if (isSame || !(changed.value(EXPECT).orElse(null) instanceof Tree.Listing checks)) {
+            return NONE;
+        }
+        List<String> before =
+                written.mappingsIn(EXPECT).values().stream().map(FlowText::of).toList();
+        List<Tree.Mapping> removed = changed.mappingsIn(EXPECT).values().stream()
+                .filter(check -> Ascii.equalsIgnoreCase(check.text(KEY).orElse(""), "true"))
+                .filter(check -> before.contains(FlowText.of(check)))
+                .toList();
+        checks.items().removeAll(removed);
+        return new SetAside(removed.stream()
+                .flatMap(check -> SUBJECTS.stream().flatMap(key -> check.value(key).stream()))
+                .map(FlowText::of)
+                .collect(ImmutableSet.toImmutableSet()));
+    }
+
+    public SetAside and(SetAside other) {
+        return new SetAside(Sets.union(checks, other.checks).immutableCopy());
+    }
+
+    /** The line for a report; empty if no check was set aside. */
+    public Optional<String> sentence() {
+        String named = String.join(", ", checks.asList().subList(0, Math.min(NAMED_MAX, checks.size())));
+        return checks.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Set aside, because the scenario was changed: " + named
+                        + (checks.size() > NAMED_MAX ? " and " + (checks.size() - NAMED_MAX) + " more." : "."));
+    }
+
+    /** Adds the line and the JSON field {@code setAside} to a report, if any check was set aside. */
+    public Document addTo(Document report) {
+        return sentence()
+                .map(line -> report.with(
+                                new Value.Fields(() -> ImmutableMap.of("setAside", checks.asList())).asSection())
+                        .with(Answer.of(line)))
+                .orElse(report);
+    }
+}
