@@ -103,7 +103,7 @@ public interface Condition extends TraceSink {
         return TraceEvent.noNode();
     }
 
-    /** Further nodes that the explanation is about, such as both of two leaders. {@code hunt} shows their events. */
+    /** Further nodes that the explanation is about, such as both of two leaders. The trail of a failure follows them. */
     default ImmutableList<Address> involved() {
         return ImmutableList.of();
     }
@@ -114,6 +114,24 @@ public interface Condition extends TraceSink {
             @Override
             public ImmutableList<Address> involved() {
                 return ImmutableList.copyOf(nodes.get());
+            }
+        };
+    }
+
+    /**
+     * The events that make the condition false, such as two decisions that differ. The trail of a failure starts from these facts. If
+     * there are none, it starts from the last changes of the {@link #node} and the {@link #involved} nodes.
+     */
+    default ImmutableList<TraceEvent> facts() {
+        return ImmutableList.of();
+    }
+
+    /** Returns this condition with the given {@link #facts()}. Store a {@linkplain TraceEvent#copy copy} of each event. */
+    default Condition quoting(Supplier<? extends Collection<TraceEvent>> facts) {
+        return new ForwardingCondition(this, next -> next.quoting(facts)) {
+            @Override
+            public ImmutableList<TraceEvent> facts() {
+                return ImmutableList.copyOf(facts.get());
             }
         };
     }

@@ -287,4 +287,9 @@ public final class Eventually implements Expectation {
                 Optional.of(Duration.ofNanos(longestNanos)),
                 ImmutableList.of());
     }
+
+    @Override
+    public boolean hasFailed() {
+        return missed != null;
+    }
 }

@@ -7,8 +7,8 @@ import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 
-/** An event of a {@link Property} with its process and time. */
-record Evidence(Party process, long atNanos, Property.Event event) {
+/** An event of a {@link Property} with its process, and a copy of the trace event that reported it. */
+record Evidence(Party process, TraceEvent source, Property.Event event) {
 
     private static final int QUOTED_MAX = 240;
     private static final int CONTEXT = 20;
@@ -37,7 +37,11 @@ record Evidence(Party process, long atNanos, Property.Event event) {
     }
 
     private static Optional<Evidence> of(TraceEvent at, String thread, Property.Event event) {
-        return Optional.of(new Evidence(new Party(at.node(), thread), at.timeNanos(), event));
+        return Optional.of(new Evidence(new Party(at.node(), thread), at.copy(), event));
+    }
+
+    long atNanos() {
+        return source.timeNanos();
     }
 
     Address node() {
@@ -73,7 +77,7 @@ record Evidence(Party process, long atNanos, Property.Event event) {
 
     /** Describes what the node did, such as {@code decided x at 1.000 s ('the value is x')}. */
     String action() {
-        return shortened(event.toString()) + " at " + Numbers.fixed(atNanos / 1e9, 3) + " s"
+        return shortened(event.toString()) + " at " + Numbers.fixed(atNanos() / 1e9, 3) + " s"
                 + (event.line().isEmpty() ? "" : " ('" + event.line() + "')");
     }
 

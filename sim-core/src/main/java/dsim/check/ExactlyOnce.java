@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  */
 final class ExactlyOnce implements Condition {
 
-    private record Objection(Address node, Address witness, String text) {}
+    private record Objection(Address node, Address witness, String text, ImmutableList<TraceEvent> facts) {}
 
     /** A member that has started. */
     private static final class Member {
         final Map<String, Evidence> deliveredSinceStart = new HashMap<>();
         final Set<String> missing = new LinkedHashSet<>();
-        Optional<String> repetition = Optional.empty();
+        Optional<Objection> repetition = Optional.empty();
         boolean hasDeliveredAgain;
 
         /** The missing messages that first appeared when this member, since its last start, was already delivering others. */
@@ -113,7 +113,11 @@ final class ExactlyOnce implements Condition {
             member.hasDeliveredAgain |= !member.missing.remove(message);
             Evidence earlier = member.deliveredSinceStart.putIfAbsent(message, now);
             if (earlier != null && member.repetition.isEmpty()) {
-                member.repetition = Optional.of(earlier + " and again " + now.action());
+                member.repetition = Optional.of(new Objection(
+                        now.node(),
+                        now.node(),
+                        earlier + " and again " + now.action(),
+                        ImmutableList.of(earlier.source(), now.source())));
             }
         }
     }
@@ -123,11 +127,15 @@ final class ExactlyOnce implements Condition {
             Address node = entry.getKey().node();
             Member member = entry.getValue();
             if (member.repetition.isPresent()) {
-                return Optional.of(new Objection(node, node, member.repetition.get()));
+                return member.repetition;
             } else if (!member.missing.isEmpty() && !paused.contains(node) && !haveCrashed.contains(node)) {
                 Evidence other = Objects.requireNonNull(
                         first.get(member.missing.iterator().next()));
-                return Optional.of(new Objection(node, other.node(), other + ", but " + entry.getKey() + " did not"));
+                return Optional.of(new Objection(
+                        node,
+                        other.node(),
+                        other + ", but " + entry.getKey() + " did not",
+                        ImmutableList.of(other.source())));
             }
         }
         return Optional.empty();
@@ -212,5 +220,10 @@ final class ExactlyOnce implements Condition {
         return first.isEmpty()
                 ? "Send a message, and make sure that the nodes report its delivery"
                 : "Keep two nodes up, and end their pauses before the run ends";
+    }
+
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return objection().map(Objection::facts).orElse(ImmutableList.of());
     }
 }

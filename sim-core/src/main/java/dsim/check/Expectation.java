@@ -11,4 +11,9 @@ public interface Expectation extends TraceSink {
      * @param endNanos when the run ended
      */
     Verdict verdict(long endNanos);
+
+    /** Whether the check has failed already, while the run goes on. A check that decides at the end of the run returns false. */
+    default boolean hasFailed() {
+        return false;
+    }
 }

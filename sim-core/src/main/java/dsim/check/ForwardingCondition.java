@@ -77,4 +77,9 @@ abstract class ForwardingCondition implements Condition {
     public String advice() {
         return condition.advice();
     }
+
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return condition.facts();
+    }
 }

@@ -66,4 +66,9 @@ public final class Invariant implements Expectation {
         return Verdict.of(
                 name, condition, holds, holds ? evaluated : Math.max(1, evaluated), atNanos, explanation, cause);
     }
+
+    @Override
+    public boolean hasFailed() {
+        return decided != null && !decided.holds();
+    }
 }

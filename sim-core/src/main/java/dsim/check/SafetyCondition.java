@@ -2,6 +2,7 @@ package dsim.check;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
@@ -15,6 +16,7 @@ abstract class SafetyCondition implements Condition {
     private boolean hasCompared;
     private Optional<String> contradiction = Optional.empty();
     private ImmutableList<Address> nodes = ImmutableList.of();
+    private ImmutableList<TraceEvent> facts = ImmutableList.of();
 
     /**
      * Creates a condition.
@@ -48,9 +50,12 @@ abstract class SafetyCondition implements Condition {
         seen++;
     }
 
-    final void contradict(Evidence earlier, Evidence later, String explanation) {
+    final void contradict(Evidence earlier, Evidence later, String explanation, Evidence... further) {
         contradiction = Optional.of(explanation);
         nodes = ImmutableList.of(later.node(), earlier.node());
+        facts = Lists.asList(earlier, later, further).stream()
+                .map(Evidence::source)
+                .collect(ImmutableList.toImmutableList());
     }
 
     @Override
@@ -90,5 +95,10 @@ abstract class SafetyCondition implements Condition {
     @Override
     public final ImmutableList<Address> involved() {
         return nodes;
+    }
+
+    @Override
+    public final ImmutableList<TraceEvent> facts() {
+        return facts;
     }
 }

@@ -93,7 +93,9 @@ final class SameOrder extends SafetyCondition {
                     theirs,
                     mine,
                     theirs + " and then " + other.of(before).evidence.action() + ", but " + own.of(before).evidence
-                            + " and then " + mine.action());
+                            + " and then " + mine.action(),
+                    other.of(before).evidence,
+                    own.of(before).evidence);
         }
     }
 

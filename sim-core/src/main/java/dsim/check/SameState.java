@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** See {@link Property#sameState}. */
 final class SameState implements Condition {
@@ -138,5 +139,13 @@ final class SameState implements Condition {
     @Override
     public String advice() {
         return "Keep at least two nodes running, and make sure that each reports its state";
+    }
+
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return contradiction().stream()
+                .flatMap(each -> Stream.concat(Stream.of(each.witness), each.own.stream()))
+                .map(report -> report.evidence.source())
+                .collect(ImmutableList.toImmutableList());
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param quoted the operations that the explanation quotes, each as the position of its begin among all {@link Operation}
  *     observations of the run, from 1
  * @param advice for a vacuous verdict, a sentence without a full stop that says what to do; may be empty
+ * @param facts the {@linkplain Condition#facts events} that have made the check fail, if it names them
  */
 public record Verdict(
         String name,
@@ -37,7 +38,40 @@ public record Verdict(
         Optional<Judged> judged,
         Optional<Duration> worstCase,
         ImmutableList<Long> quoted,
-        String advice) {
+        String advice,
+        ImmutableList<TraceEvent> facts) {
+
+    /** A verdict without facts. */
+    public Verdict(
+            String name,
+            boolean holds,
+            long evaluated,
+            long atNanos,
+            Address node,
+            String explanation,
+            Optional<TraceEvent> cause,
+            ImmutableList<Address> involved,
+            boolean isVerbatim,
+            Optional<Judged> judged,
+            Optional<Duration> worstCase,
+            ImmutableList<Long> quoted,
+            String advice) {
+        this(
+                name,
+                holds,
+                evaluated,
+                atNanos,
+                node,
+                explanation,
+                cause,
+                involved,
+                isVerbatim,
+                judged,
+                worstCase,
+                quoted,
+                advice,
+                ImmutableList.of());
+    }
 
     /** A verdict without advice. */
     public Verdict(
@@ -146,7 +180,8 @@ public record Verdict(
                 judged,
                 Optional.empty(),
                 ImmutableList.of(),
-                isVacuous ? judged.flatMap(Judged::advice).orElseGet(condition::advice) : "");
+                isVacuous ? judged.flatMap(Judged::advice).orElseGet(condition::advice) : "",
+                holds ? ImmutableList.of() : condition.facts());
     }
 
     /** A verdict about a whole run. It is vacuous if it holds, and too little was examined. */
@@ -183,7 +218,8 @@ public record Verdict(
                 judged,
                 worstCase,
                 quoted,
-                sentence);
+                sentence,
+                facts);
     }
 
     /** Whether the check has neither passed nor failed, since it had too little to examine. */

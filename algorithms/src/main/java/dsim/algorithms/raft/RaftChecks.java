@@ -1,10 +1,10 @@
 package dsim.algorithms.raft;
 
-import dsim.actor.Address;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.check.Condition;
 import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,52 +20,56 @@ final class RaftChecks {
 
     /** Election safety: at most one leader can be elected in a given term. */
     static Condition oneLeaderPerTerm() {
-        Map<Long, Address> leaders = new HashMap<>();
-        List<Address> rivals = new ArrayList<>();
+        Map<Long, TraceEvent> leaders = new HashMap<>();
+        List<TraceEvent> rivals = new ArrayList<>();
         return Condition.until(
                         event -> {
                             if (!(event.subject() instanceof BecameLeader leader)) {
                                 return Optional.empty();
                             }
-                            Address first = leaders.computeIfAbsent(leader.term(), term -> event.node());
-                            if (first.equals(event.node())) {
+                            TraceEvent first = leaders.computeIfAbsent(leader.term(), term -> event.copy());
+                            if (first.node().equals(event.node())) {
                                 return Optional.empty();
                             }
                             rivals.add(first);
-                            return Optional.of(first.host() + " and "
+                            rivals.add(event.copy());
+                            return Optional.of(first.node().host() + " and "
                                     + event.node().host() + " have both led term " + leader.term());
                         },
                         () -> Numbers.counted(leaders.size(), "term") + " had a leader")
-                .involving(() -> rivals)
+                .involving(() -> rivals.stream().limit(1).map(TraceEvent::node).toList())
+                .quoting(() -> rivals)
                 .judging("term", leaders::size)
                 .advising("Run until a majority of the nodes has elected a leader");
     }
 
     /** State machine safety: no two nodes commit different entries at the same index. */
     static Condition logsAgree() {
-        Map<Integer, Committed> entries = new HashMap<>();
-        Map<Integer, Address> firstNodes = new HashMap<>();
+        Map<Integer, TraceEvent> firstCommits = new HashMap<>();
+        List<TraceEvent> conflict = new ArrayList<>();
         Set<Integer> compared = new HashSet<>();
         return Condition.until(
                         event -> {
                             if (!(event.subject() instanceof Committed entry)) {
                                 return Optional.empty();
                             }
-                            Optional<Committed> earlier =
-                                    Optional.ofNullable(entries.putIfAbsent(entry.index(), entry));
-                            if (!firstNodes
-                                    .computeIfAbsent(entry.index(), any -> event.node())
-                                    .equals(event.node())) {
+                            TraceEvent first = firstCommits.computeIfAbsent(entry.index(), any -> event.copy());
+                            if (!first.node().equals(event.node())) {
                                 compared.add(entry.index());
                             }
-                            return earlier.filter(first -> !first.equals(entry))
-                                    .map(first -> event.node().host() + " committed '" + entry.command() + "' as entry "
-                                            + entry.index() + ", which was '" + first.command() + "'");
+                            if (first.subject().equals(entry)) {
+                                return Optional.empty();
+                            }
+                            conflict.add(first);
+                            conflict.add(event.copy());
+                            return Optional.of(event.node().host() + " committed '" + entry.command() + "' as entry "
+                                    + entry.index() + ", which was '" + ((Committed) first.subject()).command() + "'");
                         },
                         () -> compared.isEmpty()
                                 ? "no two nodes committed an entry, so there were no logs to compare"
                                 : "the logs agree on " + Numbers.grouped(compared.size())
                                         + (compared.size() == 1 ? " committed entry" : " committed entries"))
+                .quoting(() -> conflict)
                 .judging("entry", compared::size)
                 .advising("Add a workload, and let a majority of the nodes reach each other");
     }

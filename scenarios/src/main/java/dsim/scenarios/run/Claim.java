@@ -53,7 +53,9 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
                 isVerbatim,
                 verdict.judged(),
                 verdict.worstCase(),
-                verdict.quoted());
+                verdict.quoted(),
+                "",
+                verdict.facts());
     }
 
     /**

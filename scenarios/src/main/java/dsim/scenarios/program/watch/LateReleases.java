@@ -125,4 +125,9 @@ final class LateReleases implements Condition {
     public String advice() {
         return exclusion.advice();
     }
+
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return exclusion.facts();
+    }
 }

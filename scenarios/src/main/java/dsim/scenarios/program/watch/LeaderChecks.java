@@ -1,5 +1,6 @@
 package dsim.scenarios.program.watch;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.check.Condition;
@@ -26,20 +27,21 @@ final class LeaderChecks {
                                 ? leaders.outdatedFollower()
                                 : Optional.empty());
         Condition agreed = Condition.reading(
-                state,
-                leaders -> objection.apply(leaders).isEmpty(),
-                leaders -> objection
-                        .apply(leaders)
-                        .map(Leaders.Objection::text)
-                        .orElseGet(() -> isSettled.test(leaders)
-                                ? "all programs knew the same leader when they exited"
-                                : leaders.description()
-                                        + (leaders.voters() < 2
-                                                ? (leaders.hasFollowerTakenOver()
-                                                        ? " after taking over"
-                                                        : ", but is alone")
-                                                : ", and all live nodes know it")),
-                leaders -> objection.apply(leaders).map(Leaders.Objection::node));
+                        state,
+                        leaders -> objection.apply(leaders).isEmpty(),
+                        leaders -> objection
+                                .apply(leaders)
+                                .map(Leaders.Objection::text)
+                                .orElseGet(() -> isSettled.test(leaders)
+                                        ? "all programs knew the same leader when they exited"
+                                        : leaders.description()
+                                                + (leaders.voters() < 2
+                                                        ? (leaders.hasFollowerTakenOver()
+                                                                ? " after taking over"
+                                                                : ", but is alone")
+                                                        : ", and all live nodes know it")),
+                        leaders -> objection.apply(leaders).map(Leaders.Objection::node))
+                .involving(state::claimants);
         return edition.has(Behaviour.COUNTED_EVIDENCE)
                 ? agreed.judging("node", () -> state.voters() > 1 || state.hasFollowerTakenOver() ? state.voters() : 0)
                         .advising("Add a node, so that at least two are running")
@@ -121,6 +123,11 @@ final class LeaderChecks {
         @Override
         public Address node() {
             return second(leaders).orElse(TraceEvent.noNode());
+        }
+
+        @Override
+        public ImmutableList<Address> involved() {
+            return leaders.claimants();
         }
     }
 }

@@ -89,4 +89,9 @@ final class ProgramStates implements Condition {
     public String advice() {
         return current().advice();
     }
+
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return current().facts();
+    }
 }
