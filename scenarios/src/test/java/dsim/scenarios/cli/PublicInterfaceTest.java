@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.google.common.reflect.ClassPath;
 import dsim.scenarios.MainNetwork;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -36,6 +34,8 @@ class PublicInterfaceTest {
     /** A package or class in the first column of the page on the API. */
     private static final Pattern PUBLIC_NAME = Pattern.compile("(?m)`(dsim\\.[\\w.]+)`(?=[^|\\n]*\\|[^|\\n]*\\|$)");
 
+    private static final Pattern TEST_CODE = Pattern.compile("/test-classes/|-testkit\\.jar");
+
     @TempDir
     private Path directory;
 
@@ -43,11 +43,11 @@ class PublicInterfaceTest {
     void keepsJavaSignatures() throws IOException {
         ImmutableSet<String> names = publicNames();
 
-        Stream<Class<?>> types = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dsim").stream()
-                        .filter(type -> names.contains(type.getPackageName())
-                                || names.contains(type.getName().replaceAll("\\$.*", "")))
-                        .map(JavaClass::reflect);
+        Stream<Class<?>> types = ClassPath.from(getClass().getClassLoader()).getAllClasses().stream()
+                .filter(type -> names.contains(type.getPackageName())
+                        || names.contains(type.getName().replaceAll("\\$.*", "")))
+                .filter(type -> !TEST_CODE.matcher(type.url().toString()).find())
+                .map(ClassPath.ClassInfo::load);
 
         assertKeeps("java.txt", Signatures.of(types));
     }

@@ -3,6 +3,7 @@ package dsim.scenarios.testkit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Suppliers;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.InProcess;
@@ -27,6 +28,9 @@ public final class Shell {
         }
     };
 
+    /** All commands share this registry, because finding and describing the algorithms takes longer than most commands. */
+    private static final Supplier<AlgorithmRegistry> SHIPPED = Suppliers.memoize(AlgorithmRegistry::ofClassPath);
+
     private final Path directory;
     private final Ticker clock;
     private final ImmutableMap<String, String> environment;
@@ -44,7 +48,7 @@ public final class Shell {
     }
 
     public static Shell in(Path directory) {
-        return new Shell(directory, STOPPED, ImmutableMap.of(), AlgorithmRegistry::ofClassPath);
+        return new Shell(directory, STOPPED, ImmutableMap.of(), SHIPPED);
     }
 
     public Shell with(Ticker other) {
