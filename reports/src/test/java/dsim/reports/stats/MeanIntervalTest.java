@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.reports.stats.MeanInterval.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -77,11 +80,11 @@ class MeanIntervalTest {
         return Math.abs(there - back) / 2;
     }
 
-    /** Prints the figures of the table in statistics.md. */
+    /** The table in statistics.md must state how many samples get an interval, and how many of these intervals cover the mean. */
     @ParameterizedTest
     @MethodSource("laws")
     @Tag("proof")
-    void seldomMissesTheMeanAndStaysNearStudentsWidth(Law law) {
+    void coversTheMeanAsOftenAsTheManualSays(Law law) throws IOException {
         Random random = new Random(1);
         StringBuilder row = new StringBuilder("| " + law.name() + " |");
         for (int n : new int[] {10, 30, 100, 400}) {
@@ -115,7 +118,10 @@ class MeanIntervalTest {
                         Locale.ROOT, " %.0f %% of %d, %.1f× |", 100.0 * (given - missed) / given, given, width));
             }
         }
-        System.out.println(row);
+        List<String> documented = Files.readAllLines(Path.of("docs/statistics.md")).stream()
+                .filter(line -> line.startsWith("| " + law.name() + " |"))
+                .toList();
+        assertEquals(documented, List.of(row.toString()));
     }
 
     @Test
@@ -196,6 +202,7 @@ class MeanIntervalTest {
         long covering = given.stream()
                 .filter(each -> each.low() <= law.mean() && law.mean() <= each.high())
                 .count();
+        assertFalse(given.isEmpty(), law.name() + ", " + where + ": no interval");
         assertTrue(
                 covering >= 0.93 * given.size(), law.name() + ", " + where + ": " + covering + " of " + given.size());
     }
