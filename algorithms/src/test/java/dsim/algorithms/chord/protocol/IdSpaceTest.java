@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.actor.Address;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,26 @@ class IdSpaceTest {
         assertEquals(id(815), new IdSpace(10).hash("tomfarris/25138611948"));
         assertEquals(id(248), new IdSpace(10).hash("breezyreid/25239281951"));
         assertEquals(id(7), new IdSpace(3).hash("steveramsey/25237251970"));
+    }
+
+    /** The oracle is arithmetic modulo 8. Peers of a ring with more bits have identifiers outside the circle. */
+    @Test
+    void ordersPeersByTheirDistance() {
+        Address address = Address.of("n", 1);
+        for (int target = -1; target < 10; target++) {
+            for (int one = -1; one < 10; one++) {
+                for (int other = -1; other < 10; other++) {
+                    int order = new IdSpace(3)
+                            .closestTo(id(target))
+                            .compare(new Peer(id(one), address), new Peer(id(other), address));
+
+                    assertEquals(
+                            Integer.signum(Math.floorMod(target - one, 8) - Math.floorMod(target - other, 8)),
+                            Integer.signum(order),
+                            one + " and " + other + " to " + target);
+                }
+            }
+        }
     }
 
     /** Every arc of a circle of 8, against counting step by step. */
