@@ -14,7 +14,12 @@ public final class FirstWindow {
 
     /** Whether a message is a single segment, and the window has room for it. */
     public boolean admits(int bytes, long nowNanos) {
-        return bytes <= Segment.BYTES_MAX && acknowledgedAt[oldest] <= nowNanos;
+        return bytes <= Segment.BYTES_MAX && roomAtNanos() <= nowNanos;
+    }
+
+    /** The time from which the window has room for another segment. */
+    public long roomAtNanos() {
+        return acknowledgedAt[oldest];
     }
 
     /** Adds a segment that was sent, with the time of its acknowledgement. That counts only after those before it. */
