@@ -16,6 +16,9 @@ import java.util.Optional;
 /** Merges a scenario file with the files that it includes by {@code use:}, and applies the overrides. */
 final class ScenarioTree {
 
+    /** The keys of {@code stop} that exclude each other. */
+    private static final ImmutableList<String> ENDS = ImmutableList.of("at", "when", "done-between");
+
     /** The maximum depth of included files. */
     private static final int FILES = 16;
 
@@ -177,8 +180,8 @@ final class ScenarioTree {
         if (scenario.value("stop").orElse(null) instanceof Tree.Mapping stop
                 && stop.value("at").isPresent()
                 && stop.value("when").isPresent()
-                && (path.equals("stop.at") || path.equals("stop.when"))) {
-            stop.remove(path.equals("stop.at") ? "when" : "at");
+                && ENDS.stream().anyMatch(end -> path.equals("stop." + end))) {
+            ENDS.stream().filter(end -> !path.equals("stop." + end)).forEach(stop::remove);
         }
     }
 

@@ -8,5 +8,12 @@ import java.util.Optional;
  *
  * @param at the virtual time of the end; empty: when no events are pending
  * @param maxEvents the event limit, at least 1; a run that reaches it has failed
+ * @param latest if present, a run whose task is not done at {@code at} goes on, but at most until this time
  */
-public record Stop(Optional<Duration> at, long maxEvents) {}
+public record Stop(Optional<Duration> at, long maxEvents, Optional<Duration> latest) {
+
+    /** The conditions of a run that never goes on after {@code at}. */
+    public Stop(Optional<Duration> at, long maxEvents) {
+        this(at, maxEvents, Optional.empty());
+    }
+}

@@ -86,8 +86,11 @@ final class SweepNotes {
     static String lateNodes(SweepPlan plan) {
         for (SweepPoint point : plan.points()) {
             Scenario scenario = point.scenario();
-            long late =
-                    scenario.stop().at().map(end -> startsAfter(scenario, end)).orElse(0L);
+            long late = scenario.stop()
+                    .latest()
+                    .or(scenario.stop()::at)
+                    .map(end -> startsAfter(scenario, end))
+                    .orElse(0L);
             if (late > 0) {
                 return (plan.points().size() == 1
                                 ? "The"
