@@ -30,7 +30,11 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
      * @throws IllegalArgumentException with the line if a row is not well formed
      */
     public static CleanTable clean(String text) {
-        return KeyValueRows.clean(text).orElseGet(() -> KeyedRows.clean(text));
+        CleanTable table = KeyValueRows.clean(text).orElseGet(() -> KeyedRows.clean(text));
+        if (parse(table.text()).rows().isEmpty()) {
+            throw new TableException(1, "there is no row to store below the names of the columns");
+        }
+        return table;
     }
 
     /**

@@ -10,21 +10,28 @@ import dsim.reports.table.Separator;
 import dsim.reports.table.TableException;
 import dsim.reports.table.TableRow;
 import dsim.reports.table.TableRows;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Brings a user's table of two or three columns into the form of a {@link CsvTable}. One column contains the keys. */
+/** Brings a user's table into the form of a {@link CsvTable}, if a single column contains the keys. */
 final class KeyValueRows {
+
+    private static final String ADVICE = "begin with the line 'key,value', and write a comma after each key";
+
+    /** A line such as {@code oak: tree}, {@code oak=tree} or {@code oak -> tree}. */
+    private static final Pattern TYPED_PAIR = Pattern.compile("[^\\t,;|\"]+?(?::\\s| (?:=|=>|->|→) )|\\w+=\\w");
 
     private KeyValueRows() {}
 
-    /** The clean table; empty if the text is wider or has only one column. */
+    /** The clean table; empty if the text has only one column, or more than three of which none is named {@code key}. */
     static Optional<CleanTable> clean(String text) {
         String lines = text.replaceAll("\r\n?", "\n");
         Separator separator = Stream.of(
@@ -36,12 +43,41 @@ final class KeyValueRows {
                         Separator.BLANKS)
                 .filter(each -> TableRow.usualSize(sample(lines, each)) > 1)
                 .max(Comparator.comparing((Separator each) -> header(sample(lines, each)) >= 0)
+                        .thenComparing(
+                                each -> each == Separator.TAB && !lines.contains(",\t") && !lines.contains(";\t"))
                         .thenComparing(each -> each != Separator.BLANKS)
                         .thenComparing(each -> TableRow.usualSize(sample(lines, each))))
                 .orElse(Separator.COMMA);
-        return isNarrow(sample(lines, separator))
+        List<TableRow> sample = sample(lines, separator);
+        if (header(sample) < 0 || separator == Separator.BLANKS || separator == Separator.GAPS) {
+            refuseTypedPairs(lines);
+        }
+        return isNarrow(sample) || namesKeys(sample)
                 ? Optional.of(written(content(TableRows.of(lines, separator))))
                 : Optional.empty();
+    }
+
+    /** The mark between such a key and its value would become a part of one of them. */
+    private static void refuseTypedPairs(String text) {
+        List<String> lines = text.lines().toList();
+        List<String> entries = lines.stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        List<String> pairs = entries.stream()
+                .filter(line -> TYPED_PAIR.matcher(line).lookingAt())
+                .toList();
+        if (2 * pairs.size() > entries.size()) {
+            throw new TableException(
+                    lines.indexOf(pairs.get(0)) + 1,
+                    "a colon, an equals sign or an arrow does not separate columns: " + ADVICE);
+        }
+    }
+
+    private static boolean namesKeys(List<TableRow> rows) {
+        int header = header(rows);
+        return header >= 0
+                && rows.get(header).width() >= Math.min(TableRow.usualSize(rows), CsvTable.FOURTH + 1)
+                && rows.get(header).has(name -> Cells.key(name).matches("keys?"));
     }
 
     private static List<TableRow> sample(String text, Separator separator) {
@@ -92,7 +128,7 @@ final class KeyValueRows {
     /** The named columns, with the column of the keys first. */
     private static List<Integer> columns(List<String> names) {
         Comparator<String> keysFirst = Comparator.comparing(
-                        (String name) -> !Cells.key(name).equals("key"))
+                        (String name) -> !Cells.key(name).matches("keys?"))
                 .thenComparing(name -> !isKey(name))
                 .thenComparing(KeyValueRows::isValue);
         return IntStream.range(0, names.size())
@@ -112,9 +148,12 @@ final class KeyValueRows {
                 .skip(header + 1L)
                 .filter(row -> !row.cells().equals(names))
                 .toList();
+        if (header < 0 && rows.stream().allMatch(row -> row.cell(0).matches(".+[;|].+"))) {
+            throw new TableException(all.get(0).line(), "the lines contain several kinds of separators: " + ADVICE);
+        }
         List<Integer> columns = columns(names);
         int width = Collections.max(columns) + 1;
-        StringBuilder csv = new StringBuilder(KeyedRows.line(KeyedRows.distinct(Lists.transform(columns, names::get))));
+        StringBuilder csv = new StringBuilder(line(KeyedRows.distinct(Lists.transform(columns, names::get))));
         Set<String> keys = new HashSet<>();
         for (TableRow row : rows) {
             if (row.width() > width || row.cells().size() < width) {
@@ -126,7 +165,7 @@ final class KeyValueRows {
                 throw new TableException(row.line(), "the key is missing");
             }
             keys.add(row.cell(columns.get(0)));
-            csv.append(KeyedRows.line(Lists.transform(columns, row::cell)));
+            csv.append(line(Lists.transform(columns, row::cell)));
         }
         return new CleanTable(
                 csv.toString(),
@@ -136,5 +175,14 @@ final class KeyValueRows {
                                 ? "; the first line is stored too, because it names no column 'key' or 'value'"
                                 : "")
                         + (header > 0 ? "; " + Numbers.counted(header, "line") + " above the table skipped" : ""));
+    }
+
+    /** A {@link CsvTable} appends the fourth cell to the key, so a wide row gets an empty cell there. */
+    private static String line(List<String> cells) {
+        List<String> all = new ArrayList<>(cells);
+        if (all.size() > CsvTable.FOURTH) {
+            all.add(CsvTable.FOURTH, "");
+        }
+        return KeyedRows.line(all);
     }
 }

@@ -70,6 +70,14 @@ final class KeyedRows {
         if (columns.size() <= CsvTable.FOURTH) {
             throw new TableException(first.line(), CsvTable.TOO_NARROW);
         }
+        int fourth = columns.get(CsvTable.FOURTH);
+        if (!isYear(names.get(fourth))
+                && rows.stream().allMatch(row -> CharMatcher.inRange('0', '9').matchesNoneOf(row.cell(fourth)))) {
+            throw new TableException(
+                    first.line(),
+                    "it is unclear which column contains the keys: name it 'key' in the first line."
+                            + " Without that name, the fourth column must be a year, which is appended to the first");
+        }
         return written(names, columns, rows, all.size() - rows.size());
     }
 

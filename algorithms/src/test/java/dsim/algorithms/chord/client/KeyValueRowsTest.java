@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dsim.reports.table.TableException;
 import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +30,46 @@ class KeyValueRowsTest {
     @ParameterizedTest
     @ValueSource(strings = {"key,value\na,1\nb,1,5\nc,2", "key,value\na,1\nb\nc,2", "key,value\na,1\n,2", "a\nb"})
     void refusesRowsWithoutExactlyAKeyAndAValue(String text) {
+        assertThrows(TableException.class, () -> CsvTable.clean(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key,value,owner,year\npear,green,ann,2020", "owner;year;value;Key\nann;2020;green;pear"})
+    void takesTheKeysOfAWideTableFromTheColumnOfThatName(String text) {
+        assertEquals(
+                Map.of("pear", Map.of("value", "green", "owner", "ann", "year", "2020")),
+                CsvTable.parse(CsvTable.clean(text).text()).rows());
+    }
+
+    @Test
+    void prefersATabToCommas() {
+        assertEquals(
+                Map.of("oak", Map.of("value", "tall, old, green")),
+                CsvTable.parse(CsvTable.clean("oak\ttall, old, green\n").text()).rows());
+    }
+
+    @Test
+    void keepsColonsInNamedKeys() {
+        assertEquals(
+                Set.of("I: a", "II: b"),
+                CsvTable.parse(CsvTable.clean("key,value\nI: a,1\nII: b,2").text())
+                        .rows()
+                        .keySet());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "oak: tree\nrose: flower",
+                "oak = tree",
+                "oak: tall, old",
+                "oak;tall, old, green",
+                "key,value\n",
+                "id,name,team,year",
+                "oak a tall tree\nrose a red flower",
+                "fruit,colour,owner,note\npear,green,ann,ripe"
+            })
+    void refusesDoubtfulKeysAndEmptyTables(String text) {
         assertThrows(TableException.class, () -> CsvTable.clean(text));
     }
 }
