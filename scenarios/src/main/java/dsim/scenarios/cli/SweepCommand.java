@@ -36,11 +36,7 @@ import dsim.scenarios.study.SweepRun;
 import dsim.scenarios.trial.Journal;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.trial.SeedList;
-import dsim.scenarios.yaml.Diagnostics;
-import dsim.scenarios.yaml.FlowText;
-import dsim.scenarios.yaml.Source;
-import dsim.scenarios.yaml.Tree;
-import dsim.scenarios.yaml.YamlText;
+import dsim.scenarios.yaml.ValueList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -182,12 +178,7 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     private static ImmutableList<String> values(String vary, String text) {
-        ImmutableList<String> values = YamlText.read(Source.commandLine("[" + text + "]"), new Diagnostics())
-                .map(list -> ((Tree.Listing) list).items())
-                .orElse(List.of())
-                .stream()
-                .map(FlowText::of)
-                .collect(ImmutableList.toImmutableList());
+        ImmutableList<String> values = ValueList.split(text);
         if (values.isEmpty() || values.contains("")) {
             throw new UsageException("--vary " + vary + ": missing value or bracket");
         }
