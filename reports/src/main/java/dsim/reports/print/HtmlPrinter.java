@@ -19,6 +19,7 @@ import dsim.document.Table;
 import dsim.document.Timeline;
 import dsim.document.Value;
 import dsim.reports.chart.Drawing;
+import dsim.reports.wording.Fold;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class HtmlPrinter {
         td.good, td.bad, td.open { font-weight: 600; white-space: nowrap; }
         dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px 16px; margin: 16px 0; }
         a { color: inherit; }
+        body > details > summary { margin-top: 28px; font-size: 20px; font-weight: 600; cursor: pointer; }
         dt { color: var(--faint); } dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
         figure { margin: 20px 0; }
         figure .for-phone { display: none; }
@@ -177,11 +179,24 @@ public final class HtmlPrinter {
         if (!answer.isEmpty()) {
             html.append("<p class=\"answer\">").append(escaped(answer)).append("</p>\n");
         }
-        document.sections().forEach(this::section);
+        sections(document.sections());
         if (!document.next().isEmpty()) {
             element("h2", "Reproduce");
             element("pre", document.next().stream().map(Command::toString).collect(Collectors.joining("\n")));
         }
+    }
+
+    private void sections(List<Section> sections) {
+        int fold = sections.indexOf(Fold.MARK);
+        if (fold < 0) {
+            sections.forEach(this::section);
+            return;
+        }
+        sections.subList(0, fold).forEach(this::section);
+        html.append("<details>\n");
+        element("summary", Fold.MARK.title());
+        sections(sections.subList(fold + 1, sections.size()));
+        html.append("</details>\n");
     }
 
     private void element(String tag, String words) {

@@ -191,6 +191,8 @@ public final class SweepReport {
 
     public Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        SweepCharts charts = new SweepCharts(points, labels);
+        sections.addAll(charts.of(shown.get(0), unit(shown.get(0))));
         sections.add(new Facts("overrides", "Overrides", overrides), header());
         if (!isChanged()) {
             sections.add(purpose("", "question"));
@@ -201,8 +203,7 @@ public final class SweepReport {
         }
         sections.addAll(new SweepFailures(result.plan(), command).sections(runs(), result.outcome()))
                 .add(statistics(), DeprecatedFields.of(points, shown));
-        SweepCharts charts = new SweepCharts(points, labels);
-        shown.forEach(metric -> sections.addAll(charts.of(metric, unit(metric))));
+        shown.stream().skip(1).forEach(metric -> sections.addAll(charts.of(metric, unit(metric))));
         if (isChanged()) {
             sections.add(purpose("The scenario as it is written, without the changes of this sweep", "asks"));
         }

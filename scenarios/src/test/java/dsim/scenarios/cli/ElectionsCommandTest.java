@@ -3,6 +3,11 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dsim.reports.table.Separator;
+import dsim.reports.table.TableRow;
+import dsim.reports.table.TableRows;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -92,6 +97,23 @@ class ElectionsCommandTest {
             int acks = row.get("algorithm").asString().equals("ring") ? (allStart ? m : 1) * 2 * m : 0;
             assertEquals(expected + acks, row.get("withAcks").asInt(), row.toString());
         }
+    }
+
+    @Test
+    void marksEachPrintedCountInTheCsvFile() throws IOException {
+        measure("--sizes", "5,6,20", "--csv", "out.csv");
+
+        List<TableRow> rows = ImmutableList.copyOf(
+                TableRows.verbatim(Files.readString(directory.resolve("out.csv")), Separator.COMMA));
+        List<String> names = rows.get(0).cells();
+        assertEquals(
+                List.of(List.of("6", "5", "30"), List.of("7", "6", "42"), List.of("21", "20", "420")),
+                rows.stream()
+                        .filter(row -> row.cell(0).equals("Bully")
+                                && row.cell(names.indexOf("worst case of")).equals("One node starts"))
+                        .map(row ->
+                                Lists.transform(List.of("n", "live", "total"), name -> row.cell(names.indexOf(name))))
+                        .toList());
     }
 
     @Test

@@ -38,9 +38,25 @@ final class CaseTables {
         }
     }
 
+    /** What the sizes of the cases count. */
+    enum Counting {
+        ALL_NODES("n", "number of nodes n", " A crashed leader is one of the n nodes."),
+        LIVE_NODES("m", "number of live nodes m", "");
+
+        private final String letter;
+        private final String axis;
+        private final String remark;
+
+        Counting(String letter, String axis, String remark) {
+            this.letter = letter;
+            this.axis = axis;
+            this.remark = remark;
+        }
+    }
+
     private CaseTables() {}
 
-    static Table messages(String key, String title, List<MeasuredCase> cases) {
+    static Table messages(String key, String title, Counting counting, List<MeasuredCase> cases) {
         return Table.of(
                         key,
                         title,
@@ -49,11 +65,8 @@ final class CaseTables {
                                 .toList())
                 .leading(2)
                 .words("algorithm", "algorithm", line -> line.of.algorithm())
-                .numbers("n", "n", line -> line.size.n())
-                .numbers(
-                        "live",
-                        "live",
-                        line -> line.of.comparison().map(comparison -> line.size.n() - comparison.dead()))
+                .numbers("n", counting.letter, line -> line.size.n())
+                .numbers("live", "", line -> line.of.comparison().map(comparison -> line.size.n() - comparison.dead()))
                 .numbers("best", "best", line -> Value.of(line.size.best(), 0))
                 .numbers("bestTheory", "theory", line -> line.theory(line.of.best(), 0))
                 .numbers(
@@ -97,10 +110,11 @@ final class CaseTables {
     static Chart chart(
             String key,
             String title,
+            Counting counting,
             List<MeasuredCase> cases,
             Function<MeasuredCase, ClosedForm> form,
             Function<Size, OptionalDouble> measured) {
-        Chart.Builder chart = Chart.titled(key, title, Axis.log("number of nodes n"), Axis.log("election messages"));
+        Chart.Builder chart = Chart.titled(key, title, Axis.log(counting.axis), Axis.log("election messages"));
         for (MeasuredCase each : cases) {
             double[] n = numbers(each.sizes(), Size::n);
             chart.with(Series.line(
@@ -116,14 +130,13 @@ final class CaseTables {
                             numbers(each.sizes(), size -> measured.apply(size).orElse(Double.NaN)))
                     .withColour(cases.indexOf(each)));
         }
-        return chart.caption(LINES_AND_MARKS + " A crashed leader is one of the n nodes.")
-                .build();
+        return chart.caption(LINES_AND_MARKS + counting.remark).build();
     }
 
     /** The worst cases of compared algorithms against the number of live nodes. */
     static Chart chartByLiveNodes(String title, List<MeasuredCase> cases, Collection<Integer> sizes) {
         Chart.Builder chart =
-                Chart.titled("", title, Axis.log("number of live nodes m"), Axis.log("election messages"));
+                Chart.titled("", title, Axis.log(Counting.LIVE_NODES.axis), Axis.log("election messages"));
         double[] m = Doubles.toArray(sizes);
         for (MeasuredCase each : cases) {
             int colour = cases.indexOf(each);

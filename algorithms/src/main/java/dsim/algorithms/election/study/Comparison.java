@@ -24,6 +24,8 @@ public record Comparison(
         String worstByLiveNodes,
         String worstWithAcks) {
 
+    private static final String SIZE_ONLY = "n only";
+
     /** A case without acknowledgements. */
     public Comparison(
             Start start,
@@ -47,6 +49,20 @@ public record Comparison(
             ClosedForm worst,
             ImmutableSet<Situation> trials) {
         this(start, dead, variable, best, mean, worst, trials, substituted(worst.formula(), dead));
+    }
+
+    /** One of the formulas of this case in terms of m, the number of live nodes. */
+    String byLiveNodes(ClosedForm form) {
+        return form.equals(worst)
+                ? worstByLiveNodes
+                : substituted(form.formula(), dead).replaceAll("^\\(([^()]*)\\)$", "$1");
+    }
+
+    /** The {@link #variable} in terms of m. */
+    String variableByLiveNodes() {
+        return variable.equals(SIZE_ONLY)
+                ? "m only"
+                : substituted(variable.replaceAll("\\bn − " + dead + "\\b", "m"), dead);
     }
 
     private static String substituted(String formula, int dead) {
@@ -75,7 +91,7 @@ public record Comparison(
 
     /** A case whose number of messages depends on n only. */
     public static Comparison of(Start start, int dead, ClosedForm form, Situation trial) {
-        return new Comparison(start, dead, "n only", form, form, form, ImmutableSet.of(trial));
+        return new Comparison(start, dead, SIZE_ONLY, form, form, form, ImmutableSet.of(trial));
     }
 
     /** Returns this case with a simpler way to write its worst case for m live nodes, such as {@code m² + m}. */

@@ -5,10 +5,13 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import dsim.algorithms.election.ElectionCost;
+import dsim.algorithms.election.study.CaseTables.Counting;
 import dsim.algorithms.election.study.Comparison.Start;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.document.Document;
@@ -22,6 +25,7 @@ import dsim.document.Table;
 import dsim.document.Value;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +68,14 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
             return measured.total().all();
         }
 
+        /** The number of crashed nodes; empty if the election belongs to no comparison. */
+        Optional<Integer> dead() {
+            return comparisons.stream()
+                    .filter(each -> each.trials().contains(trial.situation()))
+                    .findFirst()
+                    .map(Comparison::dead);
+        }
+
         Role role() {
             return trial.situation().role();
         }
@@ -97,31 +109,54 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
     /** For programs: the tables and charts of each algorithm in the situation of its own choice. People get those that compare alike. */
     private ImmutableList<Section> ofOwnSituations() {
         return ImmutableList.of(
-                CaseTables.chart("worst", "", own(), MeasuredCase::worst, size -> OptionalDouble.of(size.worst())),
-                CaseTables.chart("mean", "", own(), MeasuredCase::mean, MeasuredCase.Size::mean),
-                CaseTables.messages("messages", "", own()),
+                CaseTables.chart(
+                        "worst",
+                        "",
+                        Counting.ALL_NODES,
+                        own(),
+                        MeasuredCase::worst,
+                        size -> OptionalDouble.of(size.worst())),
+                CaseTables.chart("mean", "", Counting.ALL_NODES, own(), MeasuredCase::mean, MeasuredCase.Size::mean),
+                CaseTables.messages("messages", "", Counting.ALL_NODES, own()),
                 CaseTables.closedForms("closedForms", "", own()));
     }
 
-    private static ImmutableList<Section> of(String key, String title, ImmutableList<MeasuredCase> cases) {
+    /** The best case, the mean and the worst case. Without a key they are only for people, and without a title only for programs. */
+    private static ImmutableList<Section> of(String key, String title, Counting counting, List<MeasuredCase> cases) {
         return cases.isEmpty()
                 ? ImmutableList.of()
                 : ImmutableList.of(
                         CaseTables.chart(
-                                key + "Chart",
-                                title + ": mean number of messages",
+                                extended(key, "Chart"),
+                                extended(title, ": mean number of messages"),
+                                counting,
                                 cases,
                                 MeasuredCase::mean,
                                 MeasuredCase.Size::mean),
                         CaseTables.messages(
-                                key, title + ": messages, measured and by the closed forms (theory)", cases),
-                        CaseTables.closedForms(key + "ClosedForms", title + ": closed forms", cases));
+                                key,
+                                extended(
+                                        title,
+                                        ": messages with " + (counting == Counting.LIVE_NODES ? "m live" : "n")
+                                                + " nodes, measured and by theory"),
+                                counting,
+                                cases),
+                        CaseTables.closedForms(extended(key, "ClosedForms"), extended(title, ": closed forms"), cases));
+    }
+
+    private static String extended(String name, String ending) {
+        return name.isEmpty() ? "" : name + ending;
+    }
+
+    private ImmutableSortedSet<Integer> sizes() {
+        return ImmutableSortedSet.copyOf(
+                Lists.transform(rows, row -> row.trial().n()));
     }
 
     private Table situations() {
         return Table.of(
                         "situations",
-                        "All situations, and the largest difference from theory of any message type",
+                        "",
                         rows.stream()
                                 .collect(ImmutableListMultimap.toImmutableListMultimap(
                                         row -> Map.entry(
@@ -144,16 +179,31 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                 .build();
     }
 
-    private Table elections() {
-        return Table.of("elections", "Elections", rows)
+    /** All elections, for the CSV file. The last column marks the elections whose counts the answer prints. */
+    private Table data() {
+        Map<Row, String> printed = new HashMap<>();
+        for (Start start : Start.values()) {
+            for (MeasuredCase each : compared(start, all())) {
+                sizes().forEach(live -> each.worstElection(live).ifPresent(row -> printed.put(row, start.title)));
+            }
+        }
+        return elections("", all())
+                .numbers("", "live", row -> row.dead().map(dead -> row.trial().n() - dead))
+                .words("", "n counts", row -> row.dead().orElse(0) > 0 ? "live nodes and crashed leader" : "all nodes")
+                .numbers("", "total with ACKs", row -> Value.of(row.total() + row.acks(), 0))
+                .words("", "worst case of", row -> printed.getOrDefault(row, ""))
+                .build();
+    }
+
+    private static Table.Columns<Row> elections(String key, List<Row> rows) {
+        return Table.of(key, "", rows)
                 .words("algorithm", "algorithm", row -> row.algorithm().algorithm())
                 .words("situation", "situation", row -> row.trial().situation().title())
                 .numbers("n", "n", row -> row.trial().n())
                 .words("starter", "starter", row -> row.trial().starter())
                 .numbers("measured", "", row -> counts(row.measured().parts()))
                 .numbers("theory", "theory", row -> counts(row.trial().theory().parts()))
-                .numbers("difference", "difference", row -> counts(row.trial().difference(row.measured())))
-                .build();
+                .numbers("difference", "difference", row -> counts(row.trial().difference(row.measured())));
     }
 
     private static Value counts(ImmutableMap<String, Double> counts) {
@@ -165,29 +215,35 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
     Document document() {
         ImmutableList<Row> wrong = wrong();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        ElectionAnswer answer =
-                new ElectionAnswer(rows.stream().map(row -> row.trial().n()).toList(), wrong.isEmpty());
+        ElectionAnswer answer = new ElectionAnswer(sizes().asList(), wrong.isEmpty());
         for (Start start : Start.values()) {
             answer.compare(start.title, compared(start, all()));
         }
         sections.addAll(answer.comparisons());
-        sections.add(
-                new Paragraphs(
-                        "",
-                        "The best case and the mean, as the textbooks count nodes",
-                        ImmutableList.of(
-                                "Above, m counts only the live nodes. From here on, n counts all nodes, including a crashed leader."
-                                        + " So where the leader has crashed, m = 4 above is the same election as n = 5 below.")));
+
         for (Start start : Start.values()) {
-            sections.addAll(of(start.key, start.title, compared(start, rows)));
+            sections.addAll(of(
+                    "",
+                    start.title,
+                    Counting.LIVE_NODES,
+                    compared(start, all()).stream()
+                            .map(each -> each.byLiveNodes(sizes()))
+                            .toList()));
+            sections.addAll(of(start.key, "", Counting.ALL_NODES, compared(start, rows)));
         }
         ImmutableList<MeasuredCase> others = byAlgorithm(rows).stream()
                 .filter(ofOne -> ofOne.get(0).comparisons().isEmpty())
                 .map(MeasuredCase::own)
                 .collect(toImmutableList());
         answer.show("In a situation of its own", others);
-        sections.addAll(of("others", "In a situation of its own", others)).addAll(ofOwnSituations());
-        sections.add(answer.build(), answer.ranking(), situations(), DeprecatedFields.of(rows));
+        sections.addAll(of("others", "In a situation of its own", Counting.ALL_NODES, others))
+                .addAll(ofOwnSituations());
+        sections.add(
+                answer.build(),
+                answer.ranking(),
+                situations(),
+                elections("elections", rows).build(),
+                DeprecatedFields.of(rows));
         if (!wrong.isEmpty()) {
             sections.add(new Paragraphs(
                     "wrong",
@@ -209,7 +265,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                                 + " COORDINATOR. Acknowledgements (ACKs) count only where a row says so."
                                 + " No message is lost, latency is constant, nodes do not probe.",
                         "A measured mean needs an election by each starter: –, where only some were tried.",
-                        "Growth: the measured worst case grows like n to this power.")));
+                        "Growth: the measured worst case grows like the number of nodes to this power.")));
         return new Document(
                 "Messages of leader elections",
                 wrong.isEmpty() ? Status.PASS : Status.FAIL,
@@ -219,7 +275,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                         : wrong.size() + " of " + Numbers.grouped(all().size())
                                 + " elections differ from the closed forms",
                 sections.build(),
-                Optional.of(elections()),
+                Optional.of(data()),
                 ImmutableList.of());
     }
 }

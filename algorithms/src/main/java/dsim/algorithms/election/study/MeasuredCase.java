@@ -6,6 +6,8 @@ import dsim.algorithms.election.study.ElectionReport.Row;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.reports.stats.Interval;
 import dsim.reports.stats.Summary;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * The elections of an algorithm in one situation, and its closed forms there.
  *
- * @param comparison empty for the situation of its own choice
+ * @param comparison empty for the situation of its own choice, and if the sizes count only live nodes
  * @param variable what the number of messages depends on besides n
  * @param sizes by rising number of nodes
  */
@@ -110,6 +112,30 @@ record MeasuredCase(
                 .stream()
                 .map(size -> new Size(size.getKey(), size.getValue(), isConstant))
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /** This case at some numbers of live nodes, with sizes and formulas that leave out the crashed nodes. */
+    MeasuredCase byLiveNodes(Collection<Integer> live) {
+        return new MeasuredCase(
+                algorithm,
+                Optional.empty(),
+                comparison.orElseThrow().variableByLiveNodes(),
+                inLiveNodes(best),
+                inLiveNodes(mean),
+                inLiveNodes(worst),
+                live.stream()
+                        .flatMap(m -> withLive(m).map(size -> new Size(m, size.rows(), size.isConstant())).stream())
+                        .collect(ImmutableList.toImmutableList()));
+    }
+
+    private ClosedForm inLiveNodes(ClosedForm form) {
+        return new ClosedForm(
+                comparison.orElseThrow().byLiveNodes(form), m -> form.messages().applyAsDouble(nodes(m)));
+    }
+
+    /** The first of the elections that needed the most messages with this number of live nodes. */
+    Optional<Row> worstElection(int live) {
+        return withLive(live).flatMap(size -> size.rows().stream().max(Comparator.comparingDouble(Row::total)));
     }
 
     /** The number of all nodes, n, at a number of live ones. */

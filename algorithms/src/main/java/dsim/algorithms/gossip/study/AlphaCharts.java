@@ -14,10 +14,8 @@ import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -26,18 +24,20 @@ final class AlphaCharts {
 
     private AlphaCharts() {}
 
-    /**
-     * The degree distributions that the conclusion rests on, with their fits: a power law, and the rule of the lab. If the study has
-     * neither, the first rule takes their place.
-     */
+    /** The chart that tests the claim, and then the degrees of its rules with their fits. */
     static ImmutableList<Chart> leading(AlphaReport report) {
-        Set<DegreeFit> shown = new LinkedHashSet<>();
-        report.powerLaws().stream().findFirst().ifPresent(shown::add);
-        report.topHalf().map(report::largest).ifPresent(shown::add);
-        if (shown.isEmpty()) {
-            report.rules().stream().findFirst().map(report::largest).ifPresent(shown::add);
-        }
-        return shown.stream()
+        return ImmutableList.<Chart>builder()
+                .add(usualFits(report))
+                .addAll(fittedDegrees(report))
+                .build();
+    }
+
+    private static ImmutableList<Chart> fittedDegrees(AlphaReport report) {
+        return report.mainRules().stream()
+                .map(rule -> report.powerLaws().stream()
+                        .filter(fit -> fit.theory().equals(rule))
+                        .findFirst()
+                        .orElse(report.largest(rule)))
                 .filter(fit -> fit.study().isPresent())
                 .map(fit -> TailCharts.survival(
                         "",
@@ -50,11 +50,14 @@ final class AlphaCharts {
                 .collect(toImmutableList());
     }
 
-    /** The usual fit of every rule against the number of peers, with the claim as thin lines. */
-    static Chart usualFits(AlphaReport report) {
-        Chart.Builder chart =
-                Chart.titled("", "α by the usual fit, for each rule", Axis.log("number of peers N"), Axis.log("α"));
-        for (AttachmentTheory rule : report.rules()) {
+    /** The usual fit of the main rules against the number of peers, beside the claim. */
+    private static Chart usualFits(AlphaReport report) {
+        Chart.Builder chart = Chart.titled(
+                "",
+                "The exponent α of the degrees, by the usual fit (Python's powerlaw.Fit)",
+                Axis.log("number of peers N"),
+                Axis.log("α"));
+        for (AttachmentTheory rule : report.mainRules()) {
             List<DegreeFit> fitted = report.of(rule).stream()
                     .filter(fit -> fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
                     .toList();
@@ -64,10 +67,14 @@ final class AlphaCharts {
             chart.with(Series.estimates(
                     rule.title(), fitted.stream().mapToDouble(DegreeFit::n).toArray(), alphas, alphas, alphas));
         }
-        if (report.rules().stream().anyMatch(rule -> rule.rule().isTopHalf())) {
-            chart.level(4.8, "claim: 4.8 at N = 4").level(3, "3 above N = 20").level(2, "then down to 2");
+        if (report.topHalf().isPresent()) {
+            AlphaClaim.series(report.sizes().last())
+                    .forEach(claim ->
+                            chart.with(claim.withColour(report.mainRules().size())));
         }
-        return chart.caption("Each mark is the mean of the overlays of one size. The claim is about top-half.")
+        return chart.caption(
+                        "Each measured mark is the mean over the overlays of one size. A fit always gives some α, even if the degrees follow no power law."
+                                + " The discrete fit, which the test for a power law uses, gives other values than this fit.")
                 .build();
     }
 

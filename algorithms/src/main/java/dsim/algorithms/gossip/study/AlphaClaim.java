@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Range;
 import dsim.document.Numbers;
+import dsim.document.Series;
 import dsim.reports.stats.PowerLawStudy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +53,23 @@ enum AlphaClaim {
 
     private double distance(double alpha) {
         return StrictMath.max(0, StrictMath.max(claimed.lowerEndpoint() - alpha, alpha - claimed.upperEndpoint()));
+    }
+
+    /** The claimed values as marks, and the claimed range as a band up to the largest measured size. */
+    static ImmutableList<Series> series(int largest) {
+        double from = ABOVE_TWENTY.sizes.lowerEndpoint() + 1;
+        double low = LARGE.claimed.lowerEndpoint();
+        double high = LARGE.claimed.upperEndpoint();
+        return ImmutableList.of(
+                Series.points(
+                        "claimed for top-half: 4.8 and 3",
+                        new double[] {FOUR_PEERS.sizes.lowerEndpoint(), from},
+                        new double[] {FOUR_PEERS.claimed.lowerEndpoint(), ABOVE_TWENTY.claimed.lowerEndpoint()}),
+                Series.band(
+                        "claimed with more peers: 2 to 3",
+                        new double[] {from, Math.max(largest, LARGE.sizes.lowerEndpoint())},
+                        new double[] {low, low},
+                        new double[] {high, high}));
     }
 
     /** Says whether the claim holds for the largest overlay. Empty if top-half was not measured. */

@@ -22,6 +22,7 @@ import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
+import dsim.reports.wording.Fold;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,6 +82,17 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return rules().stream()
                 .filter(each -> each.rule().attach() == Attachment.Rule.TOP_HALF)
                 .findFirst();
+    }
+
+    /** The rules that the page begins with: top-half and preferential attachment, or else all measured rules. */
+    ImmutableList<AttachmentTheory> mainRules() {
+        ImmutableList<AttachmentTheory> main = Stream.concat(
+                        topHalf().stream(),
+                        rules().stream()
+                                .filter(each -> each.rule().attach() == Attachment.Rule.PREFERENTIAL)
+                                .limit(1))
+                .collect(toImmutableList());
+        return main.isEmpty() ? rules() : main;
     }
 
     // ---- the answer
@@ -288,11 +300,9 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
 
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this));
+        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this)).add(Fold.MARK);
         sections.addAll(AlphaCharts.againstSize(this)).add(quality(), verdicts());
-        if (sizes().size() > 1) {
-            sections.add(AlphaCharts.usualFits(this));
-        }
+
         sections.add(usualExponents(), AlphaAnswer.remarks(this));
         AlphaAnswer.originOfTheClaim(fits)
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));

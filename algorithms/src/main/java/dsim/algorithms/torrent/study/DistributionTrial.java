@@ -1,42 +1,55 @@
 package dsim.algorithms.torrent.study;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Longs;
 import dsim.algorithm.Trials;
 import dsim.check.Measurement;
 import java.util.Locale;
 import java.util.Objects;
 
 /**
- * One run of the textbook's example: a server with ten times the upload bandwidth of a node distributes a file to N nodes. Times are
- * in units of F/u, the time in which a node uploads the file; the textbook sets it to one hour.
+ * One run in which a file is distributed to N nodes. Times are in seconds.
+ *
+ * <p>The run is a scale model, so that its cost does not grow with the file: it always has 64 pieces of 256 KiB, and rates in the
+ * proportions of the exercise.
  *
  * @param isSwarm whether the nodes send to each other
  * @param nodes N
  */
-record DistributionTrial(boolean isSwarm, int nodes, long seed) {
+record DistributionTrial(Exercise exercise, boolean isSwarm, int nodes, long seed) {
 
-    /** The upload bandwidth of the server, in multiples of a node's upload bandwidth. */
-    static final double SERVER = 10;
+    private static final double MODEL_BITS = 8.0 * (16 << 20);
 
-    private static final int PIECES = 64;
-    private static final int PIECE_BYTES = 256 << 10;
-    private static final double BITS_PER_SECOND = 1e6;
+    /** The slowest rate of the exercise becomes this rate, at which BitTorrent's usual timers suit the pieces. */
+    private static final double MODEL_RATE = 1e6;
 
-    /** F/u in seconds. */
-    private static final double UNIT = 8.0 * PIECES * PIECE_BYTES / BITS_PER_SECOND;
+    /** If the nodes of the model could get the file faster than at this rate, latency would distort the times. */
+    private static final double MODEL_DOWNLOAD_MAX = 1e7;
 
-    /** The lower bound of the distribution time by a server. */
-    static double serverBound(double nodes) {
-        return Math.max(nodes / SERVER, 1 / SERVER);
-    }
+    private static final long USUAL_SLOTS = 4;
+    private static final long SLOTS_MAX = 1000;
+    private static final long USUAL_CONNECTIONS = 50;
 
-    /** The lower bound of the distribution time among peers. */
-    static double peerBound(double nodes) {
-        return Math.max(nodes / (nodes + SERVER), 1 / SERVER);
-    }
+    private static final long RATE_MAX = 1_000_000_000_000L;
 
     double bound() {
-        return isSwarm ? peerBound(nodes) : serverBound(nodes);
+        return isSwarm ? exercise.peerBound(nodes) : exercise.serverBound(nodes);
+    }
+
+    /** The factor from the rates of the exercise to the rates of the model. */
+    private double scale() {
+        return Math.min(
+                MODEL_RATE / Longs.min(exercise.serverUp(), exercise.peerUp(), exercise.peerDown()),
+                MODEL_DOWNLOAD_MAX * exercise.peerBound(nodes) / exercise.bits());
+    }
+
+    /** With its usual slots, a seed that is much faster than its peers' downloads would leave most of its uplink idle. */
+    private long seedSlots() {
+        return Longs.constrainToRange(2 * (exercise.serverUp() / exercise.peerDown()), USUAL_SLOTS, SLOTS_MAX);
+    }
+
+    private String scaled(long rate) {
+        return Math.min(Math.round(rate * scale()), RATE_MAX) + "bit/s";
     }
 
     /** The number of simulated events grows with it. */
@@ -56,7 +69,10 @@ record DistributionTrial(boolean isSwarm, int nodes, long seed) {
         if (completed.value().orElse(0) != nodes) {
             throw new IllegalStateException(completed.value().orElse(0) + " of " + nodes + " nodes have the file");
         }
-        return Objects.requireNonNull(measured.get("distribution.time")).value().orElseThrow() / UNIT;
+        return Objects.requireNonNull(measured.get("distribution.time")).value().orElseThrow()
+                * scale()
+                * exercise.bits()
+                / MODEL_BITS;
     }
 
     private String server() {
@@ -64,31 +80,41 @@ record DistributionTrial(boolean isSwarm, int nodes, long seed) {
                 stop: {when: quiescent}
                 network: {latency: 20ms, tcp: simple}
                 nodes:
-                  server: {run: file-transfer, up: {rate: 10Mbit/s, queue: 100h}, params: {size: 16MiB}}
-                  client: {run: file-transfer, count: %d, up: 1Mbit/s, down: 20Mbit/s, params: {size: 16MiB}}
+                  server: {run: file-transfer, up: {rate: %2$s, queue: 100h}, params: {size: 16MiB}}
+                  client: {run: file-transfer, count: %1$d, up: %3$s, down: {rate: %4$s, queue: 100h}, params: {size: 16MiB}}
                 """);
     }
 
     private String swarm() {
         return text("""
-                stop: {at: 1000s}
+                stop: {done-between: 1000s..100h, max-events: 1000000000}
                 network: {latency: 20ms, tcp: simple}
                 nodes:
                   tracker: {run: torrent-tracker, params: {announce-every: 1min}}
                   seed:
                     run: torrent-peer
-                    up: {rate: 10Mbit/s, queue: 1h, fair: true}
-                    params: {size: 16MiB, block: 256KiB, pipeline: 2, upload-limit: 10Mbit/s, seed: true}
+                    up: {rate: %2$s, queue: 1h, fair: true}
+                    params: {size: 16MiB, block: 256KiB, pipeline: 2, upload-limit: %2$s, seed: true,
+                             slots: %5$d, connections: %6$d}
                   peer:
                     run: torrent-peer
-                    count: %d
-                    up: {rate: 1Mbit/s, queue: 1h, fair: true}
-                    down: {rate: 20Mbit/s, queue: 1h, fair: true}
-                    params: {size: 16MiB, block: 256KiB, pipeline: 2, upload-limit: 1Mbit/s, connections: 20}
+                    count: %1$d
+                    up: {rate: %3$s, queue: 1h, fair: true}
+                    down: {rate: %4$s, queue: 1h, fair: true}
+                    params: {size: 16MiB, block: 256KiB, pipeline: 2, upload-limit: %3$s, connections: 20}
+                expect: [{finally: peers-complete}]
                 """);
     }
 
     private String text(String yaml) {
-        return String.format(Locale.ROOT, yaml, nodes);
+        return String.format(
+                Locale.ROOT,
+                yaml,
+                nodes,
+                scaled(exercise.serverUp()),
+                scaled(exercise.peerUp()),
+                scaled(exercise.peerDown()),
+                seedSlots(),
+                Math.max(USUAL_CONNECTIONS, seedSlots()));
     }
 }
