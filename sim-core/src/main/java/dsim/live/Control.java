@@ -1,6 +1,8 @@
 package dsim.live;
 
+import com.google.common.collect.ImmutableList;
 import dsim.live.control.Contacts;
+import dsim.live.control.Conversation;
 import dsim.live.control.HostControl;
 import dsim.live.control.Script;
 import java.util.Comparator;
@@ -123,5 +125,10 @@ final class Control implements HostControl<Input.Planned> {
     @Override
     public Contacts contacts() {
         return sockets.contacts.contacts();
+    }
+
+    @Override
+    public ImmutableList<Conversation> conversations() {
+        return sockets.conversations.all();
     }
 }

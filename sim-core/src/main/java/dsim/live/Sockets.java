@@ -78,6 +78,7 @@ final class Sockets implements IoDriver {
     private final EventLoop loop = group.next();
     final Resolver resolver = new Resolver(loop);
     final ContactLog contacts = new ContactLog();
+    final ConversationLog conversations = new ConversationLog();
     private final TimerQueue timers =
             new TimerQueue(loop, this::nanos, (node, number) -> step(node, at -> node.fireTimer(at, number)));
     final StorageThread storages = new StorageThread(this::stored, this::broken);

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,9 +64,11 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {
         Address from = cached(senders, datagram.sender(), Resolver::address);
-        sockets.step(
-                node(),
-                at -> node().receiveDatagram(at, from, datagram.content().nioBuffer()));
+        sockets.step(node(), at -> {
+            ByteBuffer received = datagram.content().nioBuffer();
+            sockets.conversations.onDatagram(from, received, at);
+            node().receiveDatagram(at, from, received);
+        });
     }
 
     private static <K, V> V cached(Map<K, V> cache, K key, Function<K, V> create) {

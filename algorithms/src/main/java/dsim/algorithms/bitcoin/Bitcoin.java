@@ -34,6 +34,7 @@ import dsim.codec.Deadlines;
 import dsim.codec.Transport;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,7 +68,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .example("nodes: {peer: {run: bitcoin-peer, params: {network: regtest}},"
                         + " c: {run: bitcoin-client, params: {network: regtest, height: 151}}}")
                 .transport(config -> transport(config.network()))
-                .deadlines(config -> Deadlines.DEFAULT.withConnect(config.answerWithin()))
+                .deadlines(Bitcoin::deadlines)
                 .client()
                 .revision(2, "a list above its limit and a disconnect after getdata are given their true causes")
                 .revision(3, "a fetch ends when the client first has its block", "fetch.duration")
@@ -210,5 +211,11 @@ public final class Bitcoin implements AlgorithmProvider {
                         ? "."
                         : "; " + Numbers.counted(failed, "attempt") + (failed == 1 ? " fails (" : " fail (")
                                 + String.join(", ", failures.parts().keySet()) + ").");
+    }
+
+    /** An attempt to connect must time out well before the handshake does, or an unreachable peer would count as silent. */
+    private static Deadlines deadlines(ClientConfig config) {
+        return Deadlines.DEFAULT.withConnect(
+                Duration.ofMillis(Math.max(1, config.answerWithin().toMillis() / 2)));
     }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Judges a live run that has left out the workload and the faults of its scenario. To tell whether a check has only missed this plan,
@@ -60,6 +61,10 @@ final class DroppedPlan {
     }
 
     private RunResult result() {
+        if (UntestedChecks.hasTestedNothing(live)
+                && IntStream.range(0, live.scenario().claims().size()).anyMatch(this::isTestableWithoutPlan)) {
+            return live;
+        }
         RunResult excused = UntestedChecks.excuse(live, this::needsPlan, DroppedPlan::untested);
         if (excused.outcome() != Status.PASS || !isRoleVacant || needsPlanForRole()) {
             return excused;
@@ -78,6 +83,14 @@ final class DroppedPlan {
                         .addAll(excused.verdicts())
                         .add(idle)
                         .build());
+    }
+
+    private boolean isTestableWithoutPlan(int check) {
+        return !UntestedChecks.isUnknownMetric(live, check)
+                && withoutPlan
+                        .get()
+                        .filter(run -> !run.verdicts().get(check).isVacuous())
+                        .isPresent();
     }
 
     /** Also true if the run was too short for any node to take the role. */

@@ -19,6 +19,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.Abort;
 import dsim.scenarios.run.RunEvaluator;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -84,12 +85,26 @@ final class LiveJudge {
                 faults,
                 firstRandomFault,
                 end.failures().stream().findFirst().map(LiveJudge::abort));
-        boolean hasDroppedPlan = !plan.isAsPlanned() && LivePlan.hasFaultsOrWorkload(scenario);
-        return new LiveResult(
-                hasDroppedPlan
-                        ? DroppedPlan.excuse(result, !evaluator.roles().isEmpty(), () -> plan.simulated(registry))
-                        : UntestedChecks.excuseMetrics(UntestedChecks.adviseMoreTime(result)),
-                end);
+        return new LiveResult(excused(result), end);
+    }
+
+    private RunResult excused(RunResult result) {
+        boolean hasRoles = !evaluator.roles().isEmpty();
+        if (!plan.isAsPlanned() && LivePlan.hasFaultsOrWorkload(scenario)) {
+            return DroppedPlan.excuse(result, hasRoles, () -> plan.simulated(registry));
+        }
+        RunResult advised = UntestedChecks.adviseMoreTime(result);
+        boolean isIdle = UntestedChecks.hasTestedNothing(result)
+                && ((hasRoles && result.roles().isEmpty()) || isIdleInTheSimulatorToo());
+        return isIdle ? advised : UntestedChecks.excuseMetrics(advised);
+    }
+
+    /** If a simulation tests no check either, the reason is not that a live run has fewer metrics. */
+    private boolean isIdleInTheSimulatorToo() {
+        return plan.simulated(registry)
+                .map(ScenarioRun::evaluate)
+                .filter(UntestedChecks::hasTestedNothing)
+                .isPresent();
     }
 
     private FaultReport.Line effect(int position) {

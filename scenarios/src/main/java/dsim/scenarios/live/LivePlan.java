@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.check.Trigger;
+import dsim.document.Document;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.ExpectationSpec;
@@ -14,8 +15,10 @@ import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.YamlText;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A live run as data, complete enough to create the same actors in another process.
@@ -119,5 +122,21 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
 
     Scenario scenario(AlgorithmRegistry registry, ImmutableMap<Address, Address> known) {
         return read(registry, known).orThrow();
+    }
+
+    /** Adds to the verdict of a report which kinds of faults this run has left out, so that nobody thinks that the nodes survived them. */
+    public Document namingLeftOutFaults(Document report, Scenario scenario) {
+        List<String> kinds = Stream.concat(
+                        scenario.faults().entries().stream()
+                                .map(entry -> entry.fault().kind().toString()),
+                        scenario.chaos().map(any -> "chaos").stream())
+                .distinct()
+                .toList();
+        if (isAsPlanned() || kinds.isEmpty()) {
+            return report;
+        }
+        String summary = report.summary() + "; the planned " + String.join(" and ", kinds)
+                + (kinds.size() == 1 ? " was" : " were") + " left out";
+        return new Document(report.title(), report.status(), summary, report.sections(), report.data(), report.next());
     }
 }

@@ -42,6 +42,7 @@ public final class PeerWatch implements TraceSink {
 
     private final Map<String, Long> firstSentAt = new HashMap<>();
     private List<String> printed = List.of();
+    private boolean wasTroubled;
 
     /**
      * Watches a run. Register this sink as a {@linkplain LiveRun#listener listener} of the run.
@@ -54,7 +55,7 @@ public final class PeerWatch implements TraceSink {
         this.nodes = nodes;
     }
 
-    /** Looks at the run once a second, and prints each new sentence with its time. */
+    /** Looks at the run once a second, and prints what is wrong or has recovered, with its time. */
     public void printTo(ObjLongConsumer<String> output) {
         lookAt(LOOK_EVERY_NANOS, output);
     }
@@ -62,7 +63,10 @@ public final class PeerWatch implements TraceSink {
     private void lookAt(long nanos, ObjLongConsumer<String> output) {
         host.at(nanos, () -> {
             long now = host.nanos();
-            List<String> sentences = sentences(reach(now).filter(reach -> reach.known() > 0));
+            Optional<Reach> reach = reach(now);
+            boolean isTroubled = reach.filter(Reach::isTroubled).isPresent();
+            List<String> sentences = sentences(isTroubled || wasTroubled ? reach : Optional.empty());
+            wasTroubled = isTroubled;
             sentences.stream().filter(each -> !printed.contains(each)).forEach(each -> output.accept(each, now));
             printed = sentences;
             lookAt(now + LOOK_EVERY_NANOS, output);

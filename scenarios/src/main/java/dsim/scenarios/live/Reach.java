@@ -36,6 +36,11 @@ record Reach(
         return Answer.of(counts(), outgoingAdvice(), incomingAdvice()).sentences();
     }
 
+    /** Whether a peer could not be reached, or should have connected back by now. */
+    boolean isTroubled() {
+        return silent > 0 || !failures.isEmpty() || (isOverdue && !wasReached);
+    }
+
     private String counts() {
         String outgoing = known == 0
                 ? "This run knows no peer outside this process"

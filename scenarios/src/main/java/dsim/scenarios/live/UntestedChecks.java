@@ -53,6 +53,11 @@ public final class UntestedChecks {
         return with(result, result.outcome(), ImmutableList.copyOf(verdicts));
     }
 
+    /** Whether a run has checks, and all of them are vacuous. */
+    static boolean hasTestedNothing(RunResult result) {
+        return !result.verdicts().isEmpty() && result.verdicts().stream().allMatch(Verdict::isVacuous);
+    }
+
     static boolean isUnknownMetric(RunResult result, int check) {
         return hasSeenNothing(result.verdicts().get(check))
                 && result.scenario().claims().get(check) instanceof ExpectationSpec.AtEnd;

@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dsim.document.Document;
 import dsim.document.Status;
 import dsim.live.EndpointException;
 import dsim.scenarios.compile.ParseResult;
@@ -51,6 +52,29 @@ class DroppedPlanIT {
             faults: [{at: 2s, crash: leader}]
             expect: [%s]
             """.formatted(checks)));
+    }
+
+    @Test
+    void isVacuousWithoutAPlanIfNoElectionHasEnded() throws EndpointException {
+        assertEquals(Status.VACUOUS, outcome("""
+            nodes:
+              g: {run: gcd, params: {dialect: f24}}
+              p: {run: gcd-bully, count: 3, params: {gcd: g, dialect: f19}}
+            expect: [{at: end, metric: election.duration, max: 2s}]
+            """));
+    }
+
+    @Test
+    void namesALeftOutCrashInTheVerdict() {
+        ParseResult reading = LiveRuns.read(
+                "{stop: {at: 9s}, nodes: {p: {run: bully, count: 3}}, faults: [{at: 2s, crash: leader}]}");
+        Document report = Document.of("", Status.PASS, "passed", List.of());
+        LivePlan plan = LivePlan.of(reading);
+
+        assertEquals(
+                "passed; the planned crash was left out",
+                plan.namingLeftOutFaults(report, reading.orThrow()).summary());
+        assertEquals(report, plan.asPlanned().namingLeftOutFaults(report, reading.orThrow()));
     }
 
     @Test

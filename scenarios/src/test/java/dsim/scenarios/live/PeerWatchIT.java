@@ -1,6 +1,7 @@
 package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
@@ -93,9 +94,27 @@ class PeerWatchIT {
                                     .port())
                     .close();
 
-            Reach reach = runUntil(run, peer.getLocalPort(), now -> now.reached() > 0 && now.wasReached());
+            PeerWatch watch = new PeerWatch(
+                    new Knowing(Address.of("127.0.0.1", peer.getLocalPort())), run.control(), run.addresses());
+            stopWhenReachedBothWays(run, watch, 0);
+            LiveResult result = run.listener(watch).carryOut(LiveRuns.PATIENCE);
+            Reach reach = watch.reach(result.run().virtualNanos()).orElseThrow();
+
+            assertFalse(reach.isTroubled());
 
             assertEquals(1, reach.sentences().size(), "only the counts");
         }
+    }
+
+    private static void stopWhenReachedBothWays(LiveRun run, PeerWatch watch, long nanos) {
+        run.control().at(nanos, () -> {
+            if (watch.reach(nanos)
+                    .filter(now -> now.reached() > 0 && now.wasReached())
+                    .isPresent()) {
+                run.stop();
+            } else {
+                stopWhenReachedBothWays(run, watch, nanos + 10_000_000);
+            }
+        });
     }
 }

@@ -88,7 +88,25 @@ class WithoutResultIT {
         try (ServerSocket server = server()) {
             answerOnce(server, "1797521549.342".getBytes(StandardCharsets.US_ASCII));
 
-            liveUntil(BYTES, command, server).assertSays(ExitCode.UNREACHABLE, "try another --dialect");
+            liveUntil(BYTES, command, server)
+                    .assertSays(ExitCode.UNREACHABLE, "try another --dialect", "1797521549.342");
+        }
+    }
+
+    @Test
+    void takeNoErrorMessageForAListOfPeers() throws IOException {
+        try (ServerSocket server = server()) {
+            answerOnce(server, "\033[31mERROR: 127.0.0.1:9\n".getBytes(StandardCharsets.US_ASCII));
+
+            liveUntil(BYTES, "gossip-peer --seeds seeds --answer-within 5min --liveness-every never", server)
+                    .assertSays(ExitCode.UNREACHABLE, "\\x1b[31mERROR: 127.0.0.1:9\\n");
+        }
+    }
+
+    @Test
+    void mentionTcpIfADatagramGetsNoAnswer() throws IOException {
+        try (ServerSocket server = server()) {
+            live("uppercase SERVER text --for 100ms", server).assertSays(ExitCode.UNREACHABLE, "--transport tcp");
         }
     }
 
@@ -150,7 +168,7 @@ class WithoutResultIT {
                     .run("live", "chord-get", "127.0.0.1:" + node.port(), "key", "--dialect", "f24")
                     .assertSays(ExitCode.UNREACHABLE, "try another --dialect");
 
-            node.prints("node turns away 127.0.0.1:");
+            node.prints("sent this, which dsim does not understand");
         }
     }
 }

@@ -1,5 +1,7 @@
 package dsim.live.control;
 
+import com.google.common.collect.ImmutableList;
+
 /**
  * Access to a live host between the steps of its nodes. While the host runs, call these methods only on its thread.
  *
@@ -17,6 +19,9 @@ public interface HostControl<P> {
     long carryOut(String node, P step);
 
     Contacts contacts();
+
+    /** The latest conversations with other programs, oldest first. */
+    ImmutableList<Conversation> conversations();
 
     /** Sets the requests and faults, before the run. */
     void follow(Script script);

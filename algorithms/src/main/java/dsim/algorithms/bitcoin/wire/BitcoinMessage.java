@@ -2,6 +2,7 @@ package dsim.algorithms.bitcoin.wire;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.ByteString;
+import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
@@ -224,7 +225,12 @@ public sealed interface BitcoinMessage {
      * @param bytes the first of them
      */
     record InvalidFrame(FrameError error, String command, String description, ByteString bytes)
-            implements BitcoinMessage {
+            implements BitcoinMessage, MaybeForeign {
+        @Override
+        public Optional<ByteString> foreignBytes() {
+            return error == FrameError.NO_MAGIC ? Optional.of(bytes) : Optional.empty();
+        }
+
         @Override
         public String toString() {
             return "invalid frame: " + description;

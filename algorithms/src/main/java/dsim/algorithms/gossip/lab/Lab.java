@@ -16,6 +16,8 @@ public final class Lab {
 
     private static final String JSON_CORRECTION = "JSON is read and escaped as RFC 8259 says";
 
+    private static final String LIST_CORRECTION = "a sentence that contains an address is no list of peers";
+
     private Lab() {}
 
     public static Algorithm<?, ?, ?> seed() {
@@ -40,6 +42,7 @@ public final class Lab {
         return Algorithm.named("gossip-lab-census", Census.Config.class, LabMessage.class, Census::new)
                 .summary("asks the seeds of a gossip network for the degrees of its peers")
                 .revision(2, JSON_CORRECTION)
+                .revision(3, LIST_CORRECTION)
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, census: {run: gossip-lab-census}}")
                 .transport(config -> self -> new LabCodec(Dialect.DEGREES, self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
@@ -51,6 +54,7 @@ public final class Lab {
                 .summary("a gossip peer for networks of published programs")
                 .revision(2, JSON_CORRECTION)
                 .revision(3, "a neighbour that answers before the next request is alive")
+                .revision(4, LIST_CORRECTION)
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))

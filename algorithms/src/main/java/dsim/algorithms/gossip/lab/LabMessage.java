@@ -2,7 +2,11 @@ package dsim.algorithms.gossip.lab;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * Messages of the assignment, independent of their texts. {@code peer} is the peer that a message is about, {@code sender} the one
@@ -127,7 +131,12 @@ public sealed interface LabMessage {
     record Notice(Form form, String text) implements LabMessage {}
 
     /** A text that is no message in any dialect. */
-    record Unknown(Form form, String text) implements LabMessage {}
+    record Unknown(Form form, String text) implements LabMessage, MaybeForeign {
+        @Override
+        public Optional<ByteString> foreignBytes() {
+            return Optional.of(ByteString.of(text.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
 
     /** A client's request to originate a gossip message. It is not transmitted. */
     record Say(Form form) implements LabMessage {}

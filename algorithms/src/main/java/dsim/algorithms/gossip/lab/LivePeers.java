@@ -37,7 +37,6 @@ final class LivePeers implements AdvisingObserver {
     private final Set<String> dead = new LinkedHashSet<>();
     private final Set<Address> unreachableSeeds = new HashSet<>();
     private long received;
-    private String cause = "";
 
     LivePeers(LabPeer.Config config) {
         this.config = config;
@@ -74,8 +73,6 @@ final class LivePeers implements AdvisingObserver {
             unreachableSeeds.add(none.seed());
         } else if (event.subject() instanceof LabObservation.GossipReceived) {
             received++;
-        } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Unknown) {
-            cause = " with a list. " + event.peer().host() + " answers in another dialect: try another --dialect";
         }
     }
 
@@ -100,7 +97,7 @@ final class LivePeers implements AdvisingObserver {
 
     @Override
     public Optional<String> failure() {
-        return joined.isEmpty() ? Optional.of("too few seeds answered" + cause) : Optional.empty();
+        return joined.isEmpty() ? Optional.of("too few seeds answered with a list of peers") : Optional.empty();
     }
 
     @Override

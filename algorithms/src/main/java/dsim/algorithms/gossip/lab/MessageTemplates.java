@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +29,7 @@ final class MessageTemplates {
 
     private static final String LIST = "PeerList";
     private static final String GOSSIP = "Gossip";
+    private static final Pattern LABEL = Pattern.compile("peers?|list|PL", Pattern.CASE_INSENSITIVE);
 
     /** The texts by message; the last message is the one that resembles others. */
     private final Map<String, List<Template>> rows = new LinkedHashMap<>();
@@ -139,10 +141,14 @@ final class MessageTemplates {
             ImmutableList<PeerEntry> peers = entry.readAll(values.getOrDefault("peers", "")).stream()
                     .map(found -> new PeerEntry(address(found, ""), number(found, "degree")))
                     .collect(ImmutableList.toImmutableList());
-            return peers.isEmpty() && !first(LIST).isJson() && !text.equals("{}")
-                    ? Optional.empty()
-                    : Optional.of(new PeerList(form, peers, entry.has("degree")));
+            boolean isList = first(LIST).isJson() || text.equals("{}") || (!peers.isEmpty() && hasOnlyEntries(text));
+            return isList ? Optional.of(new PeerList(form, peers, entry.has("degree"))) : Optional.empty();
         });
+    }
+
+    /** A greeting or an error message may contain an address too, so the only words in a list are a label such as "Peer list". */
+    private boolean hasOnlyEntries(String text) {
+        return LABEL.matcher(part("entry").without(text)).replaceAll("").chars().noneMatch(Character::isLetter);
     }
 
     /** The message with a text; empty if this dialect has none. */

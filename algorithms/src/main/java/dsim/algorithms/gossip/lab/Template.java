@@ -101,6 +101,11 @@ final class Template {
         return pattern.matcher(whole).results().map(this::values).collect(ImmutableList.toImmutableList());
     }
 
+    /** What remains of a text without the places that have this form. */
+    String without(String whole) {
+        return pattern.matcher(whole).replaceAll(" ");
+    }
+
     private ImmutableMap<String, String> values(java.util.regex.MatchResult match) {
         ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
         for (int i = 0; i < fields.size(); i++) {

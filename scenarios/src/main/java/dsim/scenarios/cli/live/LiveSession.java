@@ -25,6 +25,7 @@ import dsim.scenarios.cli.console.LogFile;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.live.Misunderstandings.Alternatives;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -56,7 +57,7 @@ final class LiveSession {
     private final ReportOptions files;
     private ImmutableList<Fact> overrides = ImmutableList.of();
     private Optional<String> note = Optional.empty();
-    private Optional<String> dialects = Optional.empty();
+    private Alternatives alternatives = Alternatives.NONE;
     private Supplier<Optional<Command>> partner = Optional::empty;
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
     private ImmutableList<String> unchecked = ImmutableList.of();
@@ -120,9 +121,9 @@ final class LiveSession {
         return this;
     }
 
-    /** Names the option that selects a dialect, with its values. */
-    void dialects(String option) {
-        dialects = Optional.of(option);
+    /** Sets what the user can try if another program is not understood. */
+    void alternatives(Alternatives offered) {
+        alternatives = offered;
     }
 
     /** Sets a command that the report suggests. */
@@ -156,12 +157,7 @@ final class LiveSession {
                 }
                 progress.show(observer);
             });
-            Misunderstandings misunderstandings =
-                    new Misunderstandings(run.addresses().keySet(), dialects, sentence -> {
-                        progress.clear();
-                        console.report(sentence);
-                    });
-            run.listener(misunderstandings);
+            Misunderstandings misunderstandings = watchProtocols(run, progress);
             PeerWatch peers = watchPeers(run, progress);
             interruption.stops(run::stop);
             begin(plan, run, progress);
@@ -175,13 +171,13 @@ final class LiveSession {
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
-            Optional<String> failure =
-                    observer.failure().map(what -> misunderstandings.explained(what, run.unreadPeer()));
+            Optional<String> failure = observer.failure().map(misunderstandings::explained);
             retry = failure.filter(what -> !interruption.isWanted()).flatMap(what -> observer.retryWith());
             if (retry.isPresent()) {
                 return ExitCode.UNREACHABLE;
             }
-            Document report = report(result, wallMillis, diagram, failure, interruption);
+            Document report = plan.namingLeftOutFaults(
+                    report(result, wallMillis, diagram, failure, interruption), run.scenario());
             int exitCode = print(with(recorder, peers.addTo(report, result.run().virtualNanos())));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
@@ -201,6 +197,19 @@ final class LiveSession {
 
     private AdvisingObserver adviser() {
         return observer instanceof AdvisingObserver adviser ? adviser : event -> {};
+    }
+
+    private Misunderstandings watchProtocols(LiveRun run, Percent progress) {
+        Misunderstandings misunderstandings =
+                new Misunderstandings(run.control(), run.addresses(), alternatives, sentence -> {
+                    progress.clear();
+                    console.report(sentence);
+                });
+        run.listener(misunderstandings);
+        if (!hasUsersChecks) { // regular looks would keep a scenario from becoming quiescent
+            misunderstandings.watch(() -> observer.failure().isPresent());
+        }
+        return misunderstandings;
     }
 
     private PeerWatch watchPeers(LiveRun run, Percent progress) {
@@ -334,9 +343,14 @@ final class LiveSession {
                 .orElse(report);
     }
 
-    /** Prints a report, writes the requested files, and returns the exit code. */
+    /** Prints a report below the events of a run, writes the requested files, and returns the exit code. */
     int print(Document report) {
         console.out().print(files.isJson() ? "" : "\n");
+        return printAlone(report);
+    }
+
+    /** Like {@link #print}, for a report that follows no events. */
+    int printAlone(Document report) {
         files.print(console, report);
         files.write(report);
         return ExitCode.of(report.status());

@@ -1,84 +1,182 @@
 package dsim.scenarios.cli.live;
 
-import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.actor.DisconnectReason;
+import dsim.actor.ByteString;
+import dsim.actor.Storage;
+import dsim.algorithm.advice.MaybeForeign;
+import dsim.live.control.Conversation;
+import dsim.live.control.Conversation.Stage;
+import dsim.live.control.HostControl;
 import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Notices programs that speak another dialect or protocol, which would otherwise look like silent ones. */
+/** Tells the user of any live command that another program has sent nothing, or something that dsim does not understand. */
 final class Misunderstandings implements TraceSink {
 
-    private static final int SHOWN_MAX = 240;
     private static final int REPORTS_MAX = 1000;
+    private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long SILENT_AFTER_NANOS = Duration.ofSeconds(3).toNanos();
 
-    private final Set<String> nodes;
-    private final Optional<String> dialects;
-    private final Consumer<String> report;
-    private final Set<String> reported = new HashSet<>();
-    private Optional<String> unreadable = Optional.empty();
-    private Optional<String> hungUp = Optional.empty();
+    /**
+     * The other protocols that a command can speak.
+     *
+     * @param dialects the option that selects a dialect, with its values, if the command has one
+     * @param couldUseTcp whether the command uses UDP, but has the option {@code --transport tcp}
+     */
+    record Alternatives(Optional<String> dialects, boolean couldUseTcp) {
+        static final Alternatives NONE = new Alternatives(Optional.empty(), false);
+    }
+
+    private final HostControl<?> host;
+    private final ImmutableMap<String, Address> nodes;
+    private final Alternatives alternatives;
+    private final Consumer<String> output;
+
+    /** The host and the bytes of each report. A program that calls again has another port, but needs no second report. */
+    private final Set<List<Object>> reported = new HashSet<>();
+
+    private Optional<Conversation> unreadable = Optional.empty();
     private boolean hasUnderstood;
 
     /**
      * Follows a run.
      *
-     * @param nodes the names of its nodes
-     * @param dialects the option that selects a dialect, with its values, if the command has one
-     * @param report gets one sentence for each program that a node turns away
+     * @param nodes the addresses of the run's own nodes by their names
+     * @param output gets the reports while the run lasts
      */
-    Misunderstandings(Set<String> nodes, Optional<String> dialects, Consumer<String> report) {
+    Misunderstandings(
+            HostControl<?> host,
+            ImmutableMap<String, Address> nodes,
+            Alternatives alternatives,
+            Consumer<String> output) {
+        this.host = host;
         this.nodes = nodes;
-        this.dialects = dialects;
-        this.report = report;
+        this.alternatives = alternatives;
+        this.output = output;
     }
 
     @Override
     public void on(TraceEvent event) {
-        if (event.kind() == TraceEvent.Kind.DELIVER) {
-            hasUnderstood = true;
-        } else if (event.subject() == DisconnectReason.CLOSED || event.subject() == DisconnectReason.RESET) {
-            hungUp = Optional.of(event.peer().host());
+        if (event.kind() == TraceEvent.Kind.DELIVER
+                && !event.peer().equals(Storage.ADDRESS)
+                && !nodes.containsKey(event.peer().host())) {
+            Optional<ByteString> foreign =
+                    event.subject() instanceof MaybeForeign message ? message.foreignBytes() : Optional.empty();
+            hasUnderstood |= foreign.isEmpty();
+            foreign.ifPresent(bytes -> onUnreadable(
+                    new Conversation(Address.parse(event.peer().host()), Stage.HEARD, bytes, event.timeNanos())));
         } else if (isUnreadable(event)) {
-            String sender = event.node().host();
-            unreadable = Optional.of(sender);
-            if (reported.size() < REPORTS_MAX && reported.add(sender)) {
-                report.accept(event.peer().host() + " turns away " + sender + ", which sends no message of this "
-                        + (dialects.isPresent() ? "--dialect: " : "protocol: ")
-                        + Ascii.truncate(event.subject().toString(), SHOWN_MAX, "..."));
-            }
+            host.conversations().stream()
+                    .filter(each -> each.peer().port() == event.node().port()
+                            && each.peer().toString().equals(event.node().host()))
+                    .forEach(this::onUnreadable);
         }
     }
 
-    private boolean isUnreadable(TraceEvent event) {
+    private static boolean isUnreadable(TraceEvent event) {
         return event.kind() == TraceEvent.Kind.DROP
-                && !nodes.contains(event.node().host())
                 && (event.reason().equals(DropReason.MALFORMED.toString())
                         || event.reason().equals(DropReason.OVERSIZE.toString()));
     }
 
+    private void onUnreadable(Conversation conversation) {
+        unreadable = unreadable.or(() -> Optional.of(conversation));
+        report(conversation);
+    }
+
     /**
-     * The failure of a run, with its likely cause if no node has understood anything.
-     *
-     * @param incomplete a peer whose answer never became a message
+     * Looks once a second for programs whose first message is overdue. A caller always owes a message. A program that was called owes
+     * one only while the command has got nowhere, because many messages need no answer.
      */
-    String explained(String failure, Optional<Address> incomplete) {
-        if (hasUnderstood) {
-            return failure;
+    void watch(BooleanSupplier lacksResult) {
+        lookAt(LOOK_EVERY_NANOS, lacksResult);
+    }
+
+    private void lookAt(long nanos, BooleanSupplier lacksResult) {
+        host.at(nanos, () -> {
+            boolean isStuck = !hasUnderstood && lacksResult.getAsBoolean();
+            unheard()
+                    .filter(each -> host.nanos() - each.atNanos() > SILENT_AFTER_NANOS)
+                    .filter(each -> each.stage() == Stage.CALLED || each.bytes().size() > 0 || isStuck)
+                    .forEach(this::report);
+            lookAt(host.nanos() + LOOK_EVERY_NANOS, lacksResult);
+        });
+    }
+
+    private Stream<Conversation> unheard() {
+        return host.conversations().stream()
+                .filter(each -> each.stage() != Stage.HEARD && !nodes.containsValue(each.peer()));
+    }
+
+    private void report(Conversation conversation) {
+        if (reported.size() < REPORTS_MAX
+                && reported.add(List.of(conversation.peer().host(), quoted(conversation.bytes())))) {
+            output.accept(sentences(conversation));
         }
+    }
+
+    /** The failure of a run, followed by its likely cause. */
+    String explained(String failure) {
         return unreadable
-                .or(() -> incomplete.map(Address::toString))
-                .map(peer -> peer + " answers in another "
-                        + dialects.map(option -> "dialect or protocol: try another " + option)
-                                .orElse("protocol"))
-                .or(() -> hungUp.flatMap(peer -> dialects.map(
-                        option -> peer + " hangs up, as programs of another dialect do: try another " + option)))
+                .filter(each -> each.stage() != Stage.CALLED)
+                .or(() -> unheard()
+                        .filter(each -> each.stage() != Stage.CALLED)
+                        .max(Comparator.comparingInt(each -> each.bytes().size())))
+                .map(this::sentences)
+                .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
+                        .filter(any -> alternatives.couldUseTcp() && !hasUnderstood))
                 .map(cause -> failure + (failure.endsWith("?") ? " " : ". ") + cause)
                 .orElse(failure);
+    }
+
+    private String sentences(Conversation conversation) {
+        if (conversation.stage() == Stage.CONNECTING) {
+            return conversation.peer()
+                    + " has not answered the attempt to connect. Check the address, and whether a firewall drops the packets";
+        }
+        String silence = conversation.stage() == Stage.CALLED
+                ? " connected and sent nothing"
+                : " accepted the connection and sent nothing";
+        return conversation.peer()
+                + (conversation.bytes().size() == 0
+                        ? silence
+                        : " sent this, which dsim does not understand: " + quoted(conversation.bytes()))
+                + ". It may speak another protocol"
+                + alternatives
+                        .dialects()
+                        .map(option -> ", so try another " + option)
+                        .orElse("");
+    }
+
+    /** The first bytes as a string of printable ASCII, with escapes as in Python. */
+    private static String quoted(ByteString bytes) {
+        StringBuilder text = new StringBuilder("\"");
+        int shown = 0;
+        for (; shown < bytes.size() && text.length() < Conversation.BYTES_MAX; shown++) {
+            byte each = bytes.at(shown);
+            text.append(
+                    switch (each) {
+                        case '\n' -> "\\n";
+                        case '\r' -> "\\r";
+                        case '\\' -> "\\\\";
+                        default ->
+                            each >= ' ' && each <= '~'
+                                    ? Character.toString(each)
+                                    : "\\x" + HexFormat.of().toHexDigits(each);
+                    });
+        }
+        return text + (shown < bytes.size() ? "\"..." : "\"");
     }
 }

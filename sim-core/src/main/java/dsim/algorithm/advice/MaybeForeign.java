@@ -1,0 +1,11 @@
+package dsim.algorithm.advice;
+
+import dsim.actor.ByteString;
+import java.util.Optional;
+
+/** A message by which a codec hands bytes that it cannot read to its actor. A live command shows these bytes to the user. */
+public interface MaybeForeign {
+
+    /** The bytes, if they seem to belong to another protocol. */
+    Optional<ByteString> foreignBytes();
+}

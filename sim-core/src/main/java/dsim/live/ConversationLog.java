@@ -1,0 +1,72 @@
+package dsim.live;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.actor.DisconnectReason;
+import dsim.live.control.Conversation;
+import dsim.live.control.Conversation.Stage;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Collects the latest {@linkplain Conversation conversations} of a host, by the address of the other program's socket. */
+final class ConversationLog {
+
+    private static final int CONVERSATIONS_MAX = 1000;
+
+    private final Map<Address, Conversation> byPeer = new LinkedHashMap<>();
+
+    /** A further connection to the same server continues the conversation, whereas each caller begins a new one. */
+    void onStage(Address peer, Stage stage, long nanos) {
+        Conversation known = byPeer.get(peer);
+        if (known == null || known.stage() == Stage.CONNECTING || stage == Stage.CALLED) {
+            put(new Conversation(peer, stage, ByteString.empty(), nanos));
+        }
+    }
+
+    void onNotConnected(Address peer, DisconnectReason reason) {
+        if (reason != DisconnectReason.TIMED_OUT) {
+            byPeer.computeIfPresent(peer, (same, known) -> known.stage() == Stage.CONNECTING ? null : known);
+        }
+    }
+
+    /** Keeps the first bytes that the codec is about to read. */
+    void onBytes(Connection connection, ByteBuffer received, long nanos) {
+        Conversation known = byPeer.get(connection.socket);
+        if (known != null && !connection.isOver()) {
+            ByteString before = connection.unreadSize() > 0 ? known.bytes() : ByteString.empty();
+            put(new Conversation(known.peer(), known.stage(), joined(before, received), nanos));
+        }
+    }
+
+    void afterReading(Connection connection) {
+        Conversation known = byPeer.get(connection.socket);
+        if (known != null && known.stage() != Stage.HEARD && connection.hasReceived) {
+            put(new Conversation(known.peer(), Stage.HEARD, known.bytes(), known.atNanos()));
+        }
+    }
+
+    void onDatagram(Address peer, ByteBuffer received, long nanos) {
+        put(new Conversation(peer, Stage.HEARD, joined(ByteString.empty(), received), nanos));
+    }
+
+    private static ByteString joined(ByteString before, ByteBuffer received) {
+        byte[] bytes = Arrays.copyOf(
+                before.toByteArray(), Math.min(Conversation.BYTES_MAX, before.size() + received.remaining()));
+        received.get(received.position(), bytes, before.size(), bytes.length - before.size());
+        return ByteString.of(bytes);
+    }
+
+    private void put(Conversation conversation) {
+        byPeer.put(conversation.peer(), conversation);
+        if (byPeer.size() > CONVERSATIONS_MAX) {
+            byPeer.remove(byPeer.keySet().iterator().next());
+        }
+    }
+
+    ImmutableList<Conversation> all() {
+        return ImmutableList.copyOf(byPeer.values());
+    }
+}
