@@ -122,6 +122,20 @@ public enum Behaviour {
     GRPC_EVENT_LOOPS(6),
     /** A crash or pause with {@code when} stops the node at the printed line that has met the condition. */
     FAULTS_AT_LINES(6),
+    /** A line is a copy of a line in another output only if both were written at the same moment. */
+    COPIES_AT_ONE_MOMENT(7),
+    /** The attempts of a write are counted without searching messages for its value. Only a rule declares an initial value. */
+    COUNTED_ATTEMPTS(7),
+    /** A check of the running nodes does not pass if one of its nodes has exited with an error status. */
+    ERROR_EXITS_ARE_GAPS(7),
+    /** Pickles are read with their sets and objects. A rule that misses a message which is shown in part leaves a gap. */
+    WHOLE_PICKLES(7),
+    /** The key {@code host} must not give a node the name of a node on another machine. */
+    UNAMBIGUOUS_HOSTS(7),
+    /** {@code TCP_USER_TIMEOUT} also ends a connection whose peer does not read. */
+    USER_TIMEOUT_AT_FULL_BUFFER(7),
+    /** A record has the hashes of a package that {@code -m} finds in the working directory. */
+    HASHED_PACKAGES(7),
     ;
 
     private final int firstEdition;

@@ -3,10 +3,14 @@ package dsim.node.disk;
 import static dsim.node.Hook.Place.ENTRY;
 import static dsim.node.Hook.Place.RETURN;
 
+import dsim.node.Behaviour;
+import dsim.node.Channel;
+import dsim.node.Edition;
 import dsim.node.Hook;
 import dsim.node.Lines;
 import dsim.node.NativeBytes;
 import dsim.node.PrivateField;
+import dsim.node.Reports;
 import dsim.node.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -37,6 +41,9 @@ public final class FileOutput {
 
     static void onOpen(int descriptor, Access access) {
         FILES.put(descriptor, new FileOutput(access));
+        if (access.isOwn() && Edition.has(Behaviour.COPIES_AT_ONE_MOMENT)) {
+            Channel.send("opened", Reports.portable(access.name()));
+        }
     }
 
     /** Reports the lines that have no end. */

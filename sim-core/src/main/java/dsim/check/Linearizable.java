@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -54,6 +55,8 @@ public final class Linearizable implements Expectation {
 
     private final String name;
     private final Model model;
+    private final Predicate<TraceEvent> mayDeclare;
+    private final Set<Call> declarations = new HashSet<>();
     private final List<Call> calls = new ArrayList<>();
     private final Map<String, List<Call>> callsByKey = new LinkedHashMap<>();
     private final Map<Caller, Call> open = new HashMap<>();
@@ -68,6 +71,16 @@ public final class Linearizable implements Expectation {
 
     /** A check of all operations of a run. */
     public Linearizable(String name, Model model) {
+        this(name, model, begin -> true);
+    }
+
+    /**
+     * A check in which only some writes can declare an initial value. Normally, the first write of a key does so if it ends at once.
+     *
+     * @param mayDeclare selects the events that begin these writes
+     */
+    public Linearizable(String name, Model model, Predicate<TraceEvent> mayDeclare) {
+        this.mayDeclare = mayDeclare;
         this.name = name;
         this.model = model;
     }
@@ -101,9 +114,12 @@ public final class Linearizable implements Expectation {
             if (call.written().isPresent() && rejected.remove(new Change(call))) {
                 retries++;
             }
-            callsByKey
-                    .computeIfAbsent(model == Model.MAP ? call.key() : "", any -> new ArrayList<>())
-                    .add(call);
+            List<Call> history =
+                    callsByKey.computeIfAbsent(model == Model.MAP ? call.key() : "", any -> new ArrayList<>());
+            if (history.isEmpty() && mayDeclare.test(event)) {
+                declarations.add(call);
+            }
+            history.add(call);
         }
     }
 
@@ -168,7 +184,8 @@ public final class Linearizable implements Expectation {
         boolean wasChangeTried = false;
         for (List<Call> history : callsByKey.values()) {
             Call first = history.get(0);
-            Optional<String> initial = first.written().filter(any -> first.isImmediate() && first.hasWritten());
+            Optional<String> initial = first.written()
+                    .filter(any -> declarations.contains(first) && first.isImmediate() && first.hasWritten());
             hasInitialValue |= initial.isPresent();
             for (Call call : history) {
                 boolean isChange = !call.isRead() && !call.written().equals(initial);

@@ -56,24 +56,24 @@ enum Opcode {
     FRAME(0x95, Operand.EIGHT),
     BYTEARRAY8(0x96, Operand.COUNTED_BY_EIGHT),
 
-    GLOBAL('c', "names a class"),
-    REDUCE('R', "calls"),
-    BUILD('b', "sets the state of an object"),
-    INST('i', "makes an object of a class"),
-    OBJ('o', "makes an object of a class"),
-    NEWOBJ(0x81, "makes an object of a class"),
-    NEWOBJ_EX(0x92, "makes an object of a class"),
-    STACK_GLOBAL(0x93, "names a class"),
-    EXT1(0x82, "names a class"),
-    EXT2(0x83, "names a class"),
-    EXT4(0x84, "names a class"),
-    PERSID('P', "names an object outside"),
-    BINPERSID('Q', "names an object outside"),
-    NEXT_BUFFER(0x97, "names a buffer outside"),
-    READONLY_BUFFER(0x98, "names a buffer outside"),
-    EMPTY_SET(0x8f, "makes a set"),
-    ADDITEMS(0x90, "makes a set"),
-    FROZENSET(0x91, "makes a set");
+    GLOBAL('c', Operand.TWO_LINES, "names a class"),
+    REDUCE('R', Operand.NOTHING, "calls"),
+    BUILD('b', Operand.NOTHING, "sets the state of an object"),
+    INST('i', Operand.TWO_LINES, "makes an object of a class"),
+    OBJ('o', Operand.NOTHING, "makes an object of a class"),
+    NEWOBJ(0x81, Operand.NOTHING, "makes an object of a class"),
+    NEWOBJ_EX(0x92, Operand.NOTHING, "makes an object of a class"),
+    STACK_GLOBAL(0x93, Operand.NOTHING, "names a class"),
+    EXT1(0x82, Operand.ONE, "names a class"),
+    EXT2(0x83, Operand.TWO, "names a class"),
+    EXT4(0x84, Operand.FOUR, "names a class"),
+    PERSID('P', Operand.LINE, "names an object outside"),
+    BINPERSID('Q', Operand.NOTHING, "names an object outside"),
+    NEXT_BUFFER(0x97, Operand.NOTHING, "names a buffer outside"),
+    READONLY_BUFFER(0x98, Operand.NOTHING, "names a buffer outside"),
+    EMPTY_SET(0x8f, Operand.NOTHING, "makes a set"),
+    ADDITEMS(0x90, Operand.NOTHING, "makes a set"),
+    FROZENSET(0x91, Operand.NOTHING, "makes a set");
 
     enum Operand {
         NOTHING,
@@ -84,12 +84,13 @@ enum Opcode {
         COUNTED_BY_ONE,
         COUNTED_BY_FOUR,
         COUNTED_BY_EIGHT,
-        LINE;
+        LINE,
+        TWO_LINES;
 
         /** The number of bytes of the operand, or of its length; not defined for a line. */
         int width() {
             return switch (this) {
-                case NOTHING, LINE -> 0;
+                case NOTHING, LINE, TWO_LINES -> 0;
                 case ONE, COUNTED_BY_ONE -> 1;
                 case TWO -> 2;
                 case FOUR, COUNTED_BY_FOUR -> 4;
@@ -117,14 +118,12 @@ enum Opcode {
     private final String refusal;
 
     Opcode(int code, Operand operand) {
-        this.code = code;
-        this.operand = operand;
-        this.refusal = "";
+        this(code, operand, "");
     }
 
-    Opcode(int code, String refusal) {
+    Opcode(int code, Operand operand, String refusal) {
         this.code = code;
-        this.operand = Operand.NOTHING;
+        this.operand = operand;
         this.refusal = refusal;
     }
 
@@ -132,14 +131,14 @@ enum Opcode {
      * The opcode of a byte.
      *
      * @param at its position in the pickle
-     * @throws MalformedMessageException if there is none, or if it is not data
+     * @throws MalformedMessageException if there is none, or if it has to be data and is not
      */
-    static Opcode of(byte code, int at) throws MalformedMessageException {
+    static Opcode of(byte code, int at, boolean isDataOnly) throws MalformedMessageException {
         Opcode opcode = BY_CODE[code & 0xff];
         if (opcode == null) {
             throw new MalformedMessageException(
                     "not a pickle: unknown opcode " + Integer.toHexString(code & 0xff) + " at byte " + at);
-        } else if (!opcode.refusal.isEmpty()) {
+        } else if (isDataOnly && !opcode.refusal.isEmpty()) {
             throw new MalformedMessageException(
                     "a pickle must contain data only: " + opcode + " at byte " + at + " " + opcode.refusal);
         }

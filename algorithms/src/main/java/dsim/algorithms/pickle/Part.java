@@ -2,12 +2,14 @@ package dsim.algorithms.pickle;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.codec.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A value during the execution of a pickle. Lists and dicts can grow after they have become part of another value, or of themselves, so
@@ -112,6 +114,43 @@ sealed interface Part {
         }
     }
 
+    /** A set or an object, which may get items, entries and a state after it was created. */
+    final class Constructed extends Compound {
+
+        final Growing items = new Growing(false);
+        final Growing entries = new Growing(true);
+        Part state = new Settled(Pickled.none(), 1, 1);
+
+        private final Part type;
+        private final Part arguments;
+        private final boolean isCall;
+
+        Constructed(Part type, Part arguments, boolean isCall) {
+            this.isCall = isCall;
+            this.type = type;
+            this.arguments = arguments;
+        }
+
+        @Override
+        List<Part> parts() {
+            List<Part> parts = new ArrayList<>(List.of(type, arguments, state));
+            Stream.of(items, entries).filter(added -> !added.parts().isEmpty()).forEach(parts::add);
+            return parts;
+        }
+
+        @Override
+        Pickled valueOf(ImmutableList<Pickled> values) throws MalformedMessageException {
+            if (values.get(0) instanceof Pickled.Global name && values.get(1) instanceof Pickled.Tuple given) {
+                return StandardClasses.instance(
+                        name,
+                        ImmutableList.copyOf(Iterables.concat(given.items(), Iterables.skip(values, 3))),
+                        values.get(2),
+                        isCall);
+            }
+            throw new MalformedMessageException("an object needs the name of a class and a tuple of arguments");
+        }
+    }
+
     /** A part that contains others. */
     abstract sealed class Compound implements Part {
 
@@ -120,7 +159,7 @@ sealed interface Part {
 
         abstract List<Part> parts();
 
-        abstract Pickled valueOf(ImmutableList<Pickled> values);
+        abstract Pickled valueOf(ImmutableList<Pickled> values) throws MalformedMessageException;
 
         @Override
         public final Settled settle(int place, PickleLimits limits) throws MalformedMessageException {

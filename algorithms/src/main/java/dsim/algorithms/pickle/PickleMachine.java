@@ -27,17 +27,19 @@ final class PickleMachine {
 
     private final PickleLimits limits;
     private final byte[] pickle;
+    private final boolean isDataOnly;
     private final ByteBuffer in;
     private final Tokens tokens;
     private final List<Part> stack = new ArrayList<>();
     private final List<Integer> marks = new ArrayList<>();
     private final Map<Long, Part> memo = new HashMap<>();
 
-    PickleMachine(PickleLimits limits, byte[] pickle) {
+    PickleMachine(PickleLimits limits, byte[] pickle, boolean isDataOnly) {
+        this.isDataOnly = isDataOnly;
         this.limits = limits;
         this.pickle = pickle;
         this.in = ByteBuffer.wrap(pickle);
-        this.tokens = new Tokens(limits.bytes());
+        this.tokens = new Tokens(limits.bytes(), isDataOnly);
     }
 
     Pickled run() throws MalformedMessageException {
@@ -92,7 +94,7 @@ final class PickleMachine {
                 List<Part> item = pop(1);
                 append(top(), item);
             }
-            case APPENDS -> {
+            case APPENDS, ADDITEMS -> {
                 List<Part> items = popMark();
                 append(top(), items);
             }
@@ -115,8 +117,62 @@ final class PickleMachine {
             case BINPUT, LONG_BINPUT -> memo.put(number(), top());
             case GET -> get(index(line()));
             case BINGET, LONG_BINGET -> get(number());
-            default -> throw new AssertionError("unhandled: " + opcode);
+            default -> describe(opcode);
         }
+    }
+
+    /** Notes what an opcode for sets or objects would create. */
+    private void describe(Opcode opcode) throws MalformedMessageException {
+        switch (opcode) {
+            case GLOBAL -> {
+                String names = decode(StandardCharsets.UTF_8);
+                int lineEnd = names.indexOf('\n');
+                push(global(names.substring(0, lineEnd), names.substring(lineEnd + 1)));
+            }
+            case STACK_GLOBAL -> {
+                String name = popText();
+                push(global(popText(), name));
+            }
+            case REDUCE, NEWOBJ -> construct();
+            case NEWOBJ_EX -> {
+                Part keywords = pop();
+                construct().items.add(keywords);
+            }
+            case BUILD -> {
+                Part state = pop();
+                if (!(top() instanceof Part.Constructed object)) {
+                    throw refusal("only an object has a state");
+                }
+                object.state = state;
+            }
+            case EMPTY_SET -> builtIn("set", ImmutableList.of());
+            case FROZENSET -> builtIn("frozenset", popMark());
+            default -> throw refusal("this kind of object cannot be described");
+        }
+    }
+
+    private Part global(String module, String name) throws MalformedMessageException {
+        return new Part.Settled(new Pickled.Global(module, name), checkedSize(1L + module.length() + name.length()), 1);
+    }
+
+    private String popText() throws MalformedMessageException {
+        if (pop() instanceof Part.Settled settled && settled.value() instanceof Pickled.Text text) {
+            return text.value();
+        }
+        throw refusal("a name is missing");
+    }
+
+    private Part.Constructed construct() throws MalformedMessageException {
+        Part arguments = pop();
+        Part.Constructed object = new Part.Constructed(pop(), arguments, tokens.opcode() == Opcode.REDUCE);
+        push(object);
+        return object;
+    }
+
+    private void builtIn(String name, List<Part> items) throws MalformedMessageException {
+        push(global("builtins", name));
+        tuple(ImmutableList.of());
+        append(construct(), items);
     }
 
     private void protocol() throws MalformedMessageException {
@@ -204,21 +260,24 @@ final class PickleMachine {
         push(Part.tuple(items, limits));
     }
 
-    private void append(Part list, List<Part> items) throws MalformedMessageException {
+    private void append(Part target, List<Part> items) throws MalformedMessageException {
+        Part list = target instanceof Part.Constructed object ? object.items : target;
         if (!(list instanceof Part.Growing growing) || growing.isDict()) {
             throw refusal("only a list grows by items");
         }
         items.forEach(growing::add);
     }
 
-    private void set(Part dict, List<Part> keysAndValues) throws MalformedMessageException {
+    private void set(Part target, List<Part> keysAndValues) throws MalformedMessageException {
+        Part dict = target instanceof Part.Constructed object ? object.entries : target;
         if (!(dict instanceof Part.Growing growing) || !growing.isDict()) {
             throw refusal("only a dict grows by keys and values");
         } else if (keysAndValues.size() % 2 != 0) {
             throw refusal("a key without a value");
         }
         for (int i = 0; i < keysAndValues.size(); i += 2) {
-            if (!(keysAndValues.get(i) instanceof Part.Settled key) || key.size() > Part.KEY_SIZE) {
+            Part key = keysAndValues.get(i);
+            if (isDataOnly && !(key instanceof Part.Settled settled && settled.size() <= Part.KEY_SIZE)) {
                 throw refusal("a key that is a list or dict, or has one in it, or is larger than " + Part.KEY_SIZE);
             }
             growing.add(key);

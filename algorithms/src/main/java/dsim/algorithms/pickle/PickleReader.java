@@ -9,7 +9,7 @@ import java.util.Optional;
  * complete.
  *
  * <p>Any bytes give a value or a {@link MalformedMessageException}, within the limits and in linear time. Opcodes that name a class, call a
- * function or create an object are refused when they arrive.
+ * function or create an object are refused when they arrive, except by {@link #describe}.
  *
  * <p>Not thread-safe.
  */
@@ -20,7 +20,7 @@ public final class PickleReader {
 
     public PickleReader(PickleLimits limits) {
         this.limits = limits;
-        this.counted = new Tokens(limits.bytes());
+        this.counted = new Tokens(limits.bytes(), true);
     }
 
     /**
@@ -37,8 +37,28 @@ public final class PickleReader {
         } while (counted.opcode() != Opcode.STOP);
         byte[] pickle = new byte[counted.end()];
         in.get(pickle);
-        counted = new Tokens(limits.bytes());
-        return Optional.of(new PickleMachine(limits, pickle).run());
+        counted = new Tokens(limits.bytes(), true);
+        return Optional.of(new PickleMachine(limits, pickle, true).run());
+    }
+
+    /**
+     * Reads a pickle that may also contain sets and objects. An object is only described by the name of its class and its values.
+     *
+     * @param in read from its position, which moves to the end of the pickle if there is no error
+     * @throws MalformedMessageException also if the pickle is incomplete, or a value contains itself
+     */
+    public static Pickled describe(PickleLimits limits, ByteBuffer in) throws MalformedMessageException {
+        Tokens tokens = new Tokens(limits.bytes(), false);
+        do {
+            if (!tokens.next(in)) {
+                throw new MalformedMessageException("an incomplete pickle: STOP is missing");
+            }
+        } while (tokens.opcode() != Opcode.STOP);
+        byte[] pickle = new byte[tokens.end()];
+        in.duplicate().get(pickle);
+        Pickled value = new PickleMachine(limits, pickle, false).run();
+        in.position(in.position() + pickle.length);
+        return value;
     }
 
     /**

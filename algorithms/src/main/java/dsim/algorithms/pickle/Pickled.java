@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.ByteString;
 import java.math.BigInteger;
+import java.util.Collections;
 
 /** A Python value that contains only data. Immutable, and never part of itself. */
 public sealed interface Pickled {
@@ -32,6 +33,36 @@ public sealed interface Pickled {
      * @param entries their keys contain no list and no dict
      */
     record Dict(ImmutableMap<Pickled, Pickled> entries) implements Pickled {}
+
+    /** The name of a class or function. Only {@link PickleReader#describe} returns it. */
+    record Global(String module, String name) implements Pickled {}
+
+    /**
+     * The description of a set or an object. Only {@link PickleReader#describe} returns it.
+     *
+     * @param arguments the arguments of the constructor, then any items as a list, and any entries as a dict
+     * @param state usually a dict of the attributes, or {@link None}
+     * @param isCall whether Python would call the class, as for a member of an enum, instead of only allocating an object
+     */
+    record Instance(Global type, ImmutableList<Pickled> arguments, Pickled state, boolean isCall) implements Pickled {
+
+        /** The attributes, including slots. A state that is no dict counts as the attribute {@code state}. */
+        public ImmutableMap<Pickled, Pickled> attributes() {
+            ImmutableMap.Builder<Pickled, Pickled> all = ImmutableMap.builder();
+            boolean hasSlots = state instanceof Tuple pair && pair.items().size() == 2;
+            for (Pickled part : hasSlots ? ((Tuple) state).items() : ImmutableList.of(state)) {
+                if (part instanceof Dict dict
+                        && dict.entries().keySet().stream().allMatch(Text.class::isInstance)
+                        && Collections.disjoint(
+                                dict.entries().keySet(), all.buildOrThrow().keySet())) {
+                    all.putAll(dict.entries());
+                } else if (!(part instanceof None)) {
+                    return ImmutableMap.of(of("state"), state);
+                }
+            }
+            return all.buildOrThrow();
+        }
+    }
 
     static Pickled none() {
         return new None();

@@ -1,5 +1,6 @@
 package dsim.algorithms.pickle;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.pickle.Pickled.Bool;
 import dsim.algorithms.pickle.Pickled.Dict;
@@ -15,8 +16,9 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** Prints values as Python does. */
 public final class PythonText {
@@ -47,8 +49,13 @@ public final class PythonText {
     }
 
     public static String repr(Pickled value) {
+        return repr(value, Integer.MAX_VALUE);
+    }
+
+    /** Returns a text whose first characters, at least so many, are the beginning of {@code repr(value)}. */
+    public static String repr(Pickled value, int length) {
         StringBuilder out = new StringBuilder();
-        write(value, out);
+        write(value, out, length);
         return out.toString();
     }
 
@@ -72,7 +79,7 @@ public final class PythonText {
         return out.toString();
     }
 
-    private static void write(Pickled value, StringBuilder out) {
+    private static void write(Pickled value, StringBuilder out, int length) {
         if (value instanceof None) {
             out.append("None");
         } else if (value instanceof Bool bool) {
@@ -86,20 +93,46 @@ public final class PythonText {
         } else if (value instanceof Pickled.Bytes bytes) {
             write(bytes.value().toByteArray(), out);
         } else if (value instanceof Tuple tuple) {
-            out.append('(').append(reprs(tuple.items())).append(tuple.items().size() == 1 ? ",)" : ")");
+            writeAll(tuple.items(), out.append('('), length);
+            out.append(tuple.items().size() == 1 ? ",)" : ")");
         } else if (value instanceof Sequence list) {
-            out.append('[').append(reprs(list.items())).append(']');
+            writeAll(list.items(), out.append('['), length);
+            out.append(']');
         } else if (value instanceof Dict dict) {
-            out.append(dict.entries().entrySet().stream()
-                    .map(entry -> repr(entry.getKey()) + ": " + repr(entry.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}")));
+            writeEntries(dict.entries(), key -> repr(key) + ": ", out.append('{'), length);
+            out.append('}');
+        } else if (value instanceof Pickled.Global global) {
+            out.append(global.name());
+        } else if (value instanceof Pickled.Instance object) {
+            StandardClasses.repr(object).ifPresentOrElse(out::append, () -> writeAsDataClass(object, out, length));
         } else {
             throw new AssertionError("unhandled: " + value);
         }
     }
 
-    private static String reprs(List<Pickled> items) {
-        return items.stream().map(PythonText::repr).collect(Collectors.joining(", "));
+    private static void writeAsDataClass(Pickled.Instance object, StringBuilder out, int length) {
+        Map<Pickled, Pickled> attributes = object.attributes();
+        writeAll(object.arguments(), out.append(object.type().name()).append('('), length);
+        out.append(object.arguments().isEmpty() || attributes.isEmpty() ? "" : ", ");
+        writeEntries(attributes, key -> str(key) + "=", out, length);
+        out.append(')');
+    }
+
+    private static void writeAll(List<Pickled> items, StringBuilder out, int length) {
+        for (int i = 0; i < items.size() && out.length() < length; i++) {
+            write(items.get(i), out.append(i == 0 ? "" : ", "), length);
+        }
+    }
+
+    private static void writeEntries(
+            Map<Pickled, Pickled> entries, Function<Pickled, String> label, StringBuilder out, int length) {
+        String separator = "";
+        for (Map.Entry<Pickled, Pickled> entry : entries.entrySet()) {
+            if (out.length() < length) {
+                write(entry.getValue(), out.append(separator).append(label.apply(entry.getKey())), length);
+                separator = ", ";
+            }
+        }
     }
 
     /** Numbers that are too long for Python to print are described. */
@@ -192,8 +225,9 @@ public final class PythonText {
             case '\r' -> out.append("\\r");
             case '\t' -> out.append("\\t");
             default -> {
-                String format = character <= 0xff ? "\\x%02x" : character <= 0xffff ? "\\u%04x" : "\\U%08x";
-                out.append(String.format(Locale.ROOT, format, character));
+                int digits = character <= 0xff ? 2 : character <= 0xffff ? 4 : 8;
+                out.append(digits == 2 ? "\\x" : digits == 4 ? "\\u" : "\\U")
+                        .append(Strings.padStart(Integer.toHexString(character), digits, '0'));
             }
         }
     }

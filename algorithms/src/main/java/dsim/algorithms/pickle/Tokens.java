@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 final class Tokens {
 
     private final int limit;
+    private final boolean isDataOnly;
 
     private int at;
     private int searched;
@@ -20,7 +21,8 @@ final class Tokens {
      *
      * @param limit of the bytes of the whole pickle
      */
-    Tokens(int limit) {
+    Tokens(int limit, boolean isDataOnly) {
+        this.isDataOnly = isDataOnly;
         this.limit = limit;
     }
 
@@ -35,10 +37,13 @@ final class Tokens {
         if (at >= length) {
             return more(at + 1L);
         }
-        opcode = Opcode.of(in.get(in.position() + at), at);
+        opcode = Opcode.of(in.get(in.position() + at), at, isDataOnly);
         from = at + 1;
         if (opcode.operand == Opcode.Operand.LINE) {
             return line(in);
+        } else if (opcode.operand == Opcode.Operand.TWO_LINES) {
+            boolean hasFirst = line(in);
+            return hasFirst && line(in);
         }
         int width = opcode.operand.width();
         if (length - from < width) {

@@ -136,7 +136,11 @@ final class StudentFolders {
         Set<String> ofStudent = new LinkedHashSet<>();
         ParseResult reading = reader.read(file, loader, own, tree -> {
             ofStudent.addAll(groups.among(ProgramPaths.foldersOfGroups(tree), () -> runsAlone(reader, own)));
-            return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
+            try {
+                return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
+            } catch (IllegalArgumentException e) {
+                throw new UsageException("in the class list's row for " + student + ", " + e.getMessage());
+            }
         });
         if (reading.scenario().isEmpty() && !list.of(student).isEmpty()) {
             console.report("with the values that the class list gives " + student + ":");

@@ -2,15 +2,18 @@ package dsim.scenarios.compile;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.node.Behaviour;
 import dsim.scenarios.compile.GroupFormat.ResolvedGroup;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Reach;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Template;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
@@ -119,6 +122,37 @@ final class ReachFormat {
                 group.up(),
                 group.down(),
                 new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
+    }
+
+    /** Refuses a host that is also the name of a node on another machine. Messages and printed lines could mean either node. */
+    static void refuseAmbiguousHosts(List<ResolvedGroup> all, Scope scope) {
+        if (all.stream()
+                .noneMatch(each -> each.group().program().config() instanceof ProgramSettings settings
+                        && settings.edition().has(Behaviour.UNAMBIGUOUS_HOSTS))) {
+            return;
+        }
+        Map<String, String> groupsByNode = new LinkedHashMap<>();
+        for (ResolvedGroup each : all) {
+            Group group = each.group();
+            for (Address node : group.addresses()) {
+                if (group.reach().hosts().get(node).stream().noneMatch(node.host()::equalsIgnoreCase)) {
+                    groupsByNode.put(Ascii.toLowerCase(node.host()), group.name());
+                }
+            }
+        }
+        for (ResolvedGroup each : all) {
+            for (Map.Entry<Address, String> host : each.group().reach().hosts().entries()) {
+                String group = groupsByNode.get(Ascii.toLowerCase(host.getValue()));
+                if (group != null) {
+                    scope.refuse(
+                            each.mapping().valuePlace(HOST.name()),
+                            "'" + host.getValue() + "' is both the host of "
+                                    + host.getKey().host() + " and the name of another node." + " Rename the group '"
+                                    + group + "', or give both nodes this host if they share a machine");
+                    break;
+                }
+            }
+        }
     }
 
     private static boolean asksForPort(String text, Group group) {

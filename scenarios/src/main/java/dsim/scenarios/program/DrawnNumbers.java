@@ -8,8 +8,10 @@ import com.google.common.collect.Iterables;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.reports.table.Cells;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +25,9 @@ public final class DrawnNumbers {
     /** Without the two dots of a range, the braces are text, such as {@code {size:5}}. */
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{([a-z][\\w-]*):(?=[0-9|]*\\.)(" + RANGE + "(?:\\|" + RANGE + "){0,99})\\}");
+
+    /** Tables may write 1291 as 1291.0 or 1291,00. Three digits after a separator mean thousands in some countries, but not in others. */
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("([0-9]+)(?:[.,](?:0{1,2}|0{4,}))?");
 
     private DrawnNumbers() {}
 
@@ -44,15 +49,28 @@ public final class DrawnNumbers {
         }));
     }
 
-    /** Replaces each placeholder for which a cell of the same name, in any letter case, gives a whole number. */
+    /**
+     * Replaces each placeholder that has a cell of the same name, in any letter case.
+     *
+     * @throws IllegalArgumentException if that cell is not clearly a whole number
+     */
     public static String given(String command, Map<String, String> cells) {
         return PLACEHOLDER
                 .matcher(command)
                 .replaceAll(found -> cells.entrySet().stream()
                         .filter(cell -> Ascii.equalsIgnoreCase(cell.getKey(), found.group(1)))
-                        .map(Map.Entry::getValue)
-                        .filter(value -> value.matches("[0-9]+"))
+                        .map(cell -> wholeNumber(cell.getKey(), cell.getValue()))
                         .findFirst()
                         .orElse(found.group()));
+    }
+
+    private static String wholeNumber(String column, String cell) {
+        Matcher number = WHOLE_NUMBER.matcher(cell);
+        checkArgument(
+                number.matches(),
+                "the column '%s' contains %s. Write a whole number with digits only, or leave the cell empty to let dsim draw a number",
+                column,
+                Cells.shown(cell));
+        return number.group(1);
     }
 }

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import dsim.node.Behaviour;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -219,9 +220,13 @@ public record WatchRule(
     }
 
     /** Whether this rule might read something else if the content of a message were complete. */
-    public boolean needsRestOf(Message message) {
+    public boolean needsRestOf(Message message, ProgramSettings.Edition edition) {
+        boolean hidesValues =
+                edition.has(Behaviour.WHOLE_PICKLES) && !message.placeholders().isEmpty();
         return pattern.matchesWord(message.type())
-                && content.filter(sought -> reachesCut(sought, message) || capturesPlaceholder(sought, message))
+                && content.filter(sought -> reachesCut(sought, message)
+                                || capturesPlaceholder(sought, message)
+                                || (hidesValues && !sought.isIn(message.content())))
                         .isPresent();
     }
 

@@ -28,7 +28,8 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
     }
 
     private String generalAdvice() {
-        if (expectation instanceof Linearizable history) {
+        Expectation plain = expectation instanceof ProgramHistory ofPrograms ? ofPrograms.certain() : expectation;
+        if (plain instanceof Linearizable history) {
             if (history.isEmpty()) {
                 return isOfPrograms
                         ? "Add 'watch' rules whose 'begin' and 'end' match the clients' lines"

@@ -1,5 +1,6 @@
 package dsim.scenarios.run;
 
+import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -65,6 +66,7 @@ final class ProgramRun implements TraceSink {
     /**
      * Adds the programs to a plan, runs it, and ends all processes.
      *
+     * @param listeners a {@link Programs.Provider} among them takes the place of the real processes
      * @throws ProgramException if the interpreter is missing or killed, a program needs what is not simulated, or a checker is broken
      */
     static RunResult execute(
@@ -72,7 +74,10 @@ final class ProgramRun implements TraceSink {
             Simulation.Builder plan,
             List<TraceSink> listeners,
             Function<Simulation, RunResult> simulate) {
-        try (Programs programs = Programs.open(scenario)) {
+        Programs.Provider provider = FluentIterable.from(listeners).filter(Programs.Provider.class).stream()
+                .findFirst()
+                .orElse(Programs::open);
+        try (Programs programs = provider.open(scenario)) {
             ProgramRun run = new ProgramRun(scenario, programs);
             programs.starters(ImmutableList.copyOf(Iterables.filter(listeners, StepListener.class)))
                     .forEach(plan::program);

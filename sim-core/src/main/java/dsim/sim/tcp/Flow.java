@@ -57,6 +57,9 @@ public final class Flow {
 
         /** The sender has given up. */
         void onTimeout();
+
+        /** The sender has bytes for which the receiver has no room. */
+        default void onWindowClosed() {}
     }
 
     private final Network network;
@@ -142,6 +145,9 @@ public final class Flow {
             window.onTransfer(inFlight.size());
         }
         wakeUpAt(nextEventAt());
+        if (blockedAtByte() > 0) {
+            connection.onWindowClosed();
+        }
     }
 
     private boolean hasMoreToSend() {
@@ -382,6 +388,11 @@ public final class Flow {
     /** Whether a writer waits for room that only a read of the receiver can make. */
     public boolean isStalled() {
         return onRoom != null && unsent.nextEnd() > receivable;
+    }
+
+    /** The end of the next segment if the receiver has no room for that segment, or else 0. */
+    public long blockedAtByte() {
+        return !unsent.isEmpty() && unsent.nextEnd() > receivable ? unsent.nextEnd() : 0;
     }
 
     /** Whether all that was written can arrive although the receiver reads nothing more. */

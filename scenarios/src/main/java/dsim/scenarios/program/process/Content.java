@@ -12,7 +12,15 @@ record Content(String text, boolean isCut, ImmutableSet<String> placeholders) {
         this(text, false, ImmutableSet.of());
     }
 
-    /** Reads bytes as a text or a pickle, or else writes them in hexadecimal digits. */
+    /** Like {@link #of}, but shows all values of a pickle. If only its strings can be found, the content counts as cut. */
+    static Content withWholePickles(byte[] bytes) {
+        return PickledMessage.of(bytes).map(PickledMessage::content).orElseGet(() -> {
+            Content other = of(bytes);
+            return new Content(other.text, other.isCut || !other.placeholders.isEmpty(), other.placeholders);
+        });
+    }
+
+    /** Reads bytes as a text or as a pickle of plain data, or else writes them in hexadecimal digits. */
     static Content of(byte[] bytes) {
         String text = Payloads.textOf(bytes, Gap.TEXT_MAX)
                 .orElseGet(() -> HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, Gap.TEXT_MAX)));

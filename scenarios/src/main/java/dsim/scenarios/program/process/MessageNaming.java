@@ -76,6 +76,10 @@ final class MessageNaming {
         Optional<DescribedMessages.Description> description = described.find(body);
         if (description.isPresent()) {
             onDescribed.accept(frame, description.get()::content);
+        } else if (config.edition().has(Behaviour.WHOLE_PICKLES)) {
+            if (Payloads.textOf(body).isPresent() || PickledMessage.of(body).isPresent()) {
+                onDescribed.accept(frame, () -> Content.withWholePickles(body));
+            }
         } else {
             boolean isWhole = config.edition().has(Behaviour.WHOLE_LINES);
             Payloads.textOf(body)
@@ -102,20 +106,46 @@ final class MessageNaming {
     }
 
     private Payload ofContent(byte[] bytes, boolean isDatagram) {
+        Optional<PickledMessage> pickle =
+                config.edition().has(Behaviour.WHOLE_PICKLES) ? PickledMessage.of(bytes) : Optional.empty();
+        if (pickle.isEmpty()) {
+            return ofText(bytes, isDatagram);
+        }
+        String text = pickle.get().text(Payloads.EXAMINED);
+        String type = earlierTypeInFaults(bytes)
+                .orElseGet(() -> type(
+                        text,
+                        () -> PickledObjects.typeOf(pickle.get().values().get(0))
+                                .map(MessageNaming::word)
+                                .filter(found -> !found.isEmpty())
+                                .or(() -> Optional.of(TypeByValue.of(text))),
+                        Payloads.UNNAMED));
+        return new Payload(type, Payloads.shortened(text), ByteString.of(bytes), isDatagram, Payloads.UNNAMED);
+    }
+
+    /** The type that an earlier release gave a pickle, if a fault names that type. */
+    private Optional<String> earlierTypeInFaults(byte[] bytes) {
+        return typesInFaults.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ofText(bytes, false).type()).filter(typesInFaults::contains);
+    }
+
+    private Payload ofText(byte[] bytes, boolean isDatagram) {
         Payload plain = Payloads.of(bytes, isDatagram);
         String firstWord = limited(plain.type(), firstWords);
-        String type =
-                Payloads.textOf(bytes).map(text -> type(bytes, text, firstWord)).orElse(firstWord);
+        String type = Payloads.textOf(bytes)
+                .map(text -> type(text, () -> guess(bytes, text, firstWord), firstWord))
+                .orElse(firstWord);
         return new Payload(type, plain.text(), plain.bytes(), isDatagram, firstWord);
     }
 
-    private String type(byte[] bytes, String text, String firstWord) {
+    private String type(String text, Supplier<Optional<String>> guess, String firstWord) {
         Optional<String> given = config.messageType().flatMap(patterns -> patterns.typeOf(text));
         if (given.isPresent() && config.messageType().orElseThrow() instanceof TypePatterns.ByName) {
             return given.get(); // guessed types must not use up the room for the user's own
         }
         return given.map(MessageNaming::word)
-                .or(() -> guess(bytes, text, firstWord))
+                .or(guess)
                 .map(found -> limited(found, types))
                 .orElse(firstWord);
     }

@@ -26,7 +26,9 @@ final class Payloads {
 
     static final String UNNAMED = "Data";
 
-    private static final int EXAMINED = 4096;
+    /** How much of a message decides its type. */
+    static final int EXAMINED = 4096;
+
     private static final int SHOWN = 160;
     private static final int SHOWN_BYTES = 32;
 
@@ -159,7 +161,7 @@ final class Payloads {
         return "<" + String.join(", ", texts) + ">";
     }
 
-    private static String shortened(String text) {
+    static String shortened(String text) {
         return PythonText.line(Ascii.truncate(text.strip(), SHOWN, "..."));
     }
 

@@ -1,16 +1,21 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Ints;
+import dsim.algorithms.pickle.Pickled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what tells pickles with objects apart. It reads their opcodes in order, and executes none. */
+/**
+ * Finds what tells pickles with objects apart. If there is no {@link PickledMessage}, because the pickle is incomplete
+ * or its program has an edition up to 6, the words come straight from the opcodes.
+ */
 final class PickledObjects {
 
     /** The opcodes with an operand of 1, 2, 4 or 8 bytes, at that index. Some operands are the length of further bytes. */
@@ -58,6 +63,60 @@ final class PickledObjects {
         return read.all(Kind.CLASS, Kind.MEMBER_OF_ENUM).findAny().map(any -> read.type());
     }
 
+    /** Like {@link #typeOf(String)}, for a pickle that has been read. */
+    static Optional<String> typeOf(Pickled value) {
+        PickledObjects read = new PickledObjects();
+        read.add(value);
+        return read.all(Kind.CLASS, Kind.MEMBER_OF_ENUM).findAny().map(any -> read.type());
+    }
+
+    private void add(Pickled value) {
+        if (tokens.size() > Payloads.EXAMINED) {
+            return;
+        }
+        if (value instanceof Pickled.Text text) {
+            tokens.add(new Token(Kind.TEXT, Ascii.truncate(text.value(), Payloads.EXAMINED, "")));
+        } else if (value instanceof Pickled.Int number
+                && number.value().signum() >= 0
+                && number.value().bitLength() <= Short.SIZE) {
+            tokens.add(new Token(Kind.NUMBER, number.value().toString()));
+        } else if (value instanceof Pickled.Tuple tuple) {
+            tuple.items().forEach(this::add);
+        } else if (value instanceof Pickled.Instance object
+                && !object.type().name().matches("(frozen)?set")) {
+            addObject(object);
+        } else {
+            tokens.add(new Token(Kind.OTHER, ""));
+            if (value instanceof Pickled.Sequence list) {
+                list.items().forEach(this::add);
+            } else if (value instanceof Pickled.Dict dict) {
+                dict.entries().forEach(this::addEntry);
+            }
+            tokens.add(new Token(Kind.OTHER, ""));
+        }
+    }
+
+    private void addObject(Pickled.Instance object) {
+        tokens.add(new Token(Kind.CLASS, object.type().name()));
+        object.arguments().forEach(this::add);
+        if (object.isCall() && endsWithMemberOfEnum()) {
+            joinMemberOfEnum();
+        } else {
+            tokens.add(new Token(Kind.OTHER, ""));
+            add(object.state());
+        }
+    }
+
+    private void addEntry(Pickled key, Pickled value) {
+        add(key);
+        add(value);
+    }
+
+    private void joinMemberOfEnum() {
+        replaceLastTwo(new Token(
+                Kind.MEMBER_OF_ENUM, last(1).kind == Kind.TEXT ? last(1).text : last(2).text + "_" + last(1).text));
+    }
+
     /** Reads an opcode, and returns the position of the next. */
     private int opcode(String pickle, int at) {
         char code = pickle.charAt(at);
@@ -85,8 +144,7 @@ final class PickledObjects {
         } else if (code == '\u0093' && tokens.size() >= 2) { // STACK_GLOBAL
             replaceLastTwo(new Token(Kind.CLASS, last(1).text));
         } else if (code == 'R' && endsWithMemberOfEnum()) {
-            replaceLastTwo(new Token(
-                    Kind.MEMBER_OF_ENUM, last(1).kind == Kind.TEXT ? last(1).text : last(2).text + "_" + last(1).text));
+            joinMemberOfEnum();
         } else if (WITHOUT_VALUE.indexOf(code) < 0) {
             tokens.add(new Token(Kind.OTHER, ""));
         }

@@ -36,7 +36,7 @@ public final class ProcessPrograms implements Programs {
 
         @Override
         public Programs open(Scenario scenario) {
-            return new ProcessPrograms(scenario);
+            return new ProcessPrograms(scenario, ProgramNode::launcher);
         }
     }
 
@@ -47,12 +47,13 @@ public final class ProcessPrograms implements Programs {
     /** Any node's sockets lead to what all nodes share. */
     private Optional<Host> host = Optional.empty();
 
-    private ProcessPrograms(Scenario scenario) {
+    ProcessPrograms(Scenario scenario, Function<ProgramNode, Launcher> launchers) {
         this.scenario = scenario;
         this.nodes = ProgramNode.all(scenario);
         this.run = new RunState(
                 scenario.seed(),
                 nodes,
+                launchers,
                 MessageNaming.typesIn(scenario.faults()),
                 new Traffic(nodes, Checker.isIn(scenario)));
     }

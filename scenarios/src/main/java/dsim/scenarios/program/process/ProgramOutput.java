@@ -83,6 +83,10 @@ final class ProgramOutput {
                         "Let '" + key + "' give the name, id, address or port of a node"));
     }
 
+    Watch watch() {
+        return watch;
+    }
+
     void onStart() {
         run.links().onStart(node);
         run.replaceWatch(node, watch).ifPresent(watch::succeed);
@@ -128,7 +132,7 @@ final class ProgramOutput {
     }
 
     void onExit(int status) {
-        watch.onExit();
+        watch.onExit(status);
         machine.emit(new ProgramObservation.Exited(status));
         if (status != 0) {
             run.warn(node, "exited with status " + status + quotation());

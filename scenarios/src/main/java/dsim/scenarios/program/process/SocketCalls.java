@@ -39,6 +39,9 @@ final class SocketCalls {
         if (node.config().edition().has(Behaviour.LINUX_RECEIVE_BUFFERS)) {
             untracedHost.receiveAsLinux(node.config().reads() != ProgramSettings.Reads.WHOLE);
         }
+        if (node.config().edition().has(Behaviour.USER_TIMEOUT_AT_FULL_BUFFER)) {
+            untracedHost.timeOutAtFullBuffer();
+        }
     }
 
     void report(SocketEvent event) {
@@ -152,7 +155,7 @@ final class SocketCalls {
         untracedHost.setUserTimeout(socket(words), Duration.ofMillis(Long.parseLong(words.get(1))));
     }
 
-    /** Whether Linux might have ended a connection whose peer does not read. The simulated sender waits for ever. */
+    /** Whether Linux might have ended a connection whose peer does not read. Up to edition 6, the sender waits for ever. */
     boolean hasStalledWithUserTimeout() {
         return hasUserTimeout && !untracedHost.stalls().isEmpty();
     }

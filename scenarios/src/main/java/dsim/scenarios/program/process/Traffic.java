@@ -39,6 +39,7 @@ final class Traffic implements PacketSink {
     private final Map<String, Deque<Unread>> unread = new HashMap<>();
     private final boolean keepsAll;
     private final boolean readsWholeTexts;
+    private final boolean readsWholePickles;
     private final ListMultimap<Long, Checker.Sent> all = LinkedListMultimap.create();
 
     /** The writes that end in a payload which was split or merged. Payloads are compared by identity. */
@@ -51,6 +52,8 @@ final class Traffic implements PacketSink {
 
     Traffic(List<ProgramNode> nodes, boolean keepsAll) {
         this.keepsAll = keepsAll;
+        this.readsWholePickles =
+                nodes.stream().allMatch(node -> node.config().edition().has(Behaviour.WHOLE_PICKLES));
         this.readsWholeTexts =
                 nodes.stream().allMatch(node -> node.config().edition().has(Behaviour.WHOLE_LINES));
         for (ProgramNode node : nodes) {
@@ -122,6 +125,9 @@ final class Traffic implements PacketSink {
             return description.get();
         }
         byte[] bytes = payload.bytes().toByteArray();
+        if (readsWholePickles) {
+            return Content.withWholePickles(bytes);
+        }
         return readsWholeTexts
                 ? Content.of(bytes)
                 : new Content(Payloads.textOf(bytes).orElse(payload.text()));

@@ -2,13 +2,14 @@ package dsim.scenarios.program.python;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.PythonCommand;
 import dsim.scenarios.program.process.ProgramNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +44,10 @@ record PythonNode(ProgramNode node) {
     /** The directories in which {@code -m} looks before the library. */
     private List<Path> modulePath() throws IOException {
         Path cwd = cwd();
-        List<Path> directories = Lists.newArrayList(cwd);
+        List<Path> directories = new ArrayList<>();
+        if (node.config().edition().has(Behaviour.HASHED_PACKAGES)) {
+            directories.add(cwd);
+        }
         Splitter entries = Splitter.on(File.pathSeparator).omitEmptyStrings();
         entries.split(command().environment().getOrDefault(PYTHONPATH, ""))
                 .forEach(entry -> directories.add(cwd.resolve(entry)));

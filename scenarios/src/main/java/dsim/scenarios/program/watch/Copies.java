@@ -1,20 +1,82 @@
 package dsim.scenarios.program.watch;
 
+import dsim.node.Behaviour;
+import dsim.scenarios.program.ProgramSettings;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Recognizes what a program writes to several outputs, such as the screen and a log, in whatever order and format. A statement
- * counts as often as the output has it that has it most often.
+ * Recognizes what one process writes to several outputs, such as the screen and a log, in whatever order and format. A copy is the
+ * same statement, written to another output at the same moment. The name of the screen is the empty string.
  */
 final class Copies<T> {
 
-    private final Map<T, Map<String, Integer>> countsByOutput = new HashMap<>();
+    /** How long a moment lasts if dsim interrupts a thread in it. The runtimes' budget for delays is smaller than this. */
+    private static final long INTERRUPTED_MOMENT_NANOS = 200_000_000;
 
-    /** Counts a statement, and returns whether it is no copy of one in another output. */
-    boolean isNew(String output, T statement) {
-        Map<String, Integer> counts = countsByOutput.computeIfAbsent(statement, any -> new HashMap<>());
-        int most = counts.values().stream().max(Integer::compare).orElse(0);
-        return counts.merge(output, 1, Integer::sum) > most;
+    /** How a statement relates to the statements before it. */
+    enum Kind {
+        NEW,
+        COPY,
+        /** The statement may be new, but the program may also be saving its earlier output, or printing its log. */
+        UNCLEAR
+    }
+
+    private record Original(String output, long atNanos) {}
+
+    /** The times at which one statement was new. */
+    private static final class Originals {
+        final List<Original> all = new ArrayList<>();
+
+        /** For each output, the index of the first original that the output may still copy. */
+        final Map<String, Integer> next = new HashMap<>();
+    }
+
+    private final boolean needsSameMoment;
+    private final Map<T, Originals> byStatement = new HashMap<>();
+    private final Map<String, Long> bufferedSinceNanos = new HashMap<>();
+    private long interruptedAtNanos = Long.MIN_VALUE;
+
+    Copies(ProgramSettings.Edition edition) {
+        this.needsSameMoment = edition.has(Behaviour.COPIES_AT_ONE_MOMENT);
+    }
+
+    /** Notes that dsim has stopped a thread, perhaps between a line and its copy. */
+    void onInterruption(long nowNanos) {
+        interruptedAtNanos = nowNanos;
+    }
+
+    /** Notes that a file was opened whose lines dsim sees only when they leave a buffer, so that their moment is not known. */
+    void onBufferedFile(String file, long nowNanos) {
+        bufferedSinceNanos.put(file, nowNanos);
+    }
+
+    /** Counts a statement, and returns its kind. */
+    Kind add(String output, T statement, long nowNanos) {
+        Originals originals = byStatement.computeIfAbsent(statement, any -> new Originals());
+        int first = originals.next.getOrDefault(output, 0);
+        for (int i = first; i < originals.all.size(); i++) {
+            Original original = originals.all.get(i);
+            boolean isSameMoment = isSameMoment(original.atNanos, nowNanos);
+            if (isSameMoment || original.atNanos >= bufferedSinceNanos.getOrDefault(output, Long.MAX_VALUE)) {
+                originals.next.put(output, i + 1);
+                return isSameMoment || original.output.isEmpty() ? Kind.COPY : Kind.UNCLEAR;
+            }
+        }
+        if (first < originals.all.size()
+                && (output.isEmpty() || originals.all.get(first).output.isEmpty())) {
+            originals.next.put(output, first + 1);
+            return Kind.UNCLEAR;
+        }
+        originals.all.add(new Original(output, nowNanos));
+        originals.next.put(output, originals.all.size());
+        return Kind.NEW;
+    }
+
+    private boolean isSameMoment(long thenNanos, long nowNanos) {
+        return !needsSameMoment
+                || nowNanos - thenNanos <= (interruptedAtNanos >= thenNanos ? INTERRUPTED_MOMENT_NANOS : 0);
     }
 }

@@ -19,11 +19,21 @@ public final class Gaps {
     private record Lock(String node, String name) {}
 
     private final Map<Sort, Gap> gaps = new LinkedHashMap<>();
+    private final Map<String, Gap> untilRestart = new LinkedHashMap<>();
     private final Set<Lock> acquired = new HashSet<>();
     private final Set<Lock> released = new LinkedHashSet<>();
 
     public void add(Gap gap) {
         gaps.putIfAbsent(new Sort(gap.node(), gap.kind(), gap.facts(), gap.advice()), gap);
+    }
+
+    /** Adds a gap that closes if its node starts again. */
+    void addUntilRestart(Gap gap) {
+        untilRestart.put(gap.node(), gap);
+    }
+
+    void onStart(String node) {
+        untilRestart.remove(node);
     }
 
     void onAcquire(String node, String lock) {
@@ -37,6 +47,7 @@ public final class Gaps {
 
     /** The gaps of the finished run. */
     public ImmutableList<Gap> all() {
+        untilRestart.values().forEach(this::add);
         for (Lock lock : Sets.difference(released, acquired)) {
             add(new Gap(
                     lock.node,

@@ -4,7 +4,11 @@ import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Observation;
 import dsim.check.Operation;
+import dsim.node.Behaviour;
 import dsim.scenarios.program.Gap;
+import dsim.scenarios.program.Message;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,6 +64,10 @@ final class Operations {
     private final boolean followsRetries;
     private final Consumer<Observation> facts;
     private final Gaps gaps;
+
+    /** Empty up to edition 6, which {@linkplain #searchForValues searches messages} instead. */
+    private final Optional<Attempts> attempts;
+
     private final Map<String, Request> latestByOp = new HashMap<>();
     private final Queue<Request> unansweredWrites = EvictingQueue.create(UNANSWERED_MAX);
 
@@ -74,9 +82,10 @@ final class Operations {
     private boolean hasReceived;
     private long count;
 
-    Operations(String node, boolean followsRetries, Consumer<Observation> facts, Gaps gaps) {
+    Operations(String node, ProgramSettings.Edition edition, Consumer<Observation> facts, Gaps gaps) {
         this.node = node;
-        this.followsRetries = followsRetries;
+        this.followsRetries = edition.has(Behaviour.RETRIED_OPERATIONS);
+        this.attempts = edition.has(Behaviour.COUNTED_ATTEMPTS) ? Optional.of(new Attempts(facts)) : Optional.empty();
         this.facts = facts;
         this.gaps = gaps;
     }
@@ -85,6 +94,7 @@ final class Operations {
     void succeed(Operations earlier) {
         if (followsRetries) {
             count = earlier.count;
+            attempts.ifPresent(own -> own.succeed(earlier.attempts.orElseThrow()));
             latestByOp.putAll(earlier.latestByOp);
             latestByOp.remove("");
             declaredEarlier.addAll(earlier.declaredEarlier);
@@ -112,8 +122,13 @@ final class Operations {
                 declared.add(values);
             }
         }
+        boolean isWrite = !request.get(WatchRule.Key.BEGIN).equals(WatchRule.GET);
+        if (attempts.isPresent() && isWrite && values.containsKey(WatchRule.Key.END)) {
+            facts.accept(new ProgramObservation.Declares(count + 1));
+        }
         start(request);
         request.firstId = request.id;
+        attempts.ifPresent(own -> own.onBegin(op, request.id, isWrite));
     }
 
     void end(String op, String answer, String line) {
@@ -124,6 +139,7 @@ final class Operations {
             }
             request.answer = Optional.of(answer);
             unansweredWrites.remove(request);
+            attempts.ifPresent(own -> own.onEnd(op));
             facts.accept(new Operation.Done(request.firstId, stored(answer)));
         } else if (request == null || overlapping.contains(op) || !request.answer.equals(Optional.of(answer))) {
             cannotPlace(op, line); // otherwise the client has only repeated its answer
@@ -142,10 +158,15 @@ final class Operations {
         } else if (request != null && request.answer.isPresent() && overlapping.contains(op)) {
             cannotPlace(op, line);
         }
+        attempts.ifPresent(own -> own.onRejection(op));
+    }
+
+    void onSent(Message message, long nowNanos) {
+        attempts.ifPresentOrElse(own -> own.onSent(message.data()), () -> searchForValues(message.content(), nowNanos));
     }
 
     /** If the client sends the value of a rejected write again, that write may take effect even if no answer follows. */
-    void onSent(String content, long nowNanos) {
+    private void searchForValues(String content, long nowNanos) {
         for (Request request : unansweredWrites) {
             if ((request.hasFailed || request.sentAtNanos != nowNanos)
                     && hasWord(content, request.get(WatchRule.Key.VALUE))) {

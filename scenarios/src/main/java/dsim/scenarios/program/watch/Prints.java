@@ -92,7 +92,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         private final Map<Address, Integer> counts = new HashMap<>();
         private final Map<Address, NearestLines> nearest = new HashMap<>();
-        private Copies<Address> copies = new Copies<>();
+        private Copies<Address> copies;
         private Optional<Address> printer = Optional.empty();
         private String line = "";
         private long lines;
@@ -100,6 +100,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         Matches(ProgramSettings.Edition edition, Trigger newerThan) {
             this.edition = edition;
+            this.copies = new Copies<>(edition);
             this.sought = pattern.in(edition);
             this.newerThan = newerThan;
         }
@@ -121,17 +122,20 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                                         && edition.has(Behaviour.COPIED_LINES_COUNT_ONCE)
                                 ? logged.file()
                                 : "",
-                        output);
+                        output,
+                        event.timeNanos());
+            } else if (event.subject() instanceof ProgramObservation.Preempted) {
+                copies.onInterruption(event.timeNanos());
             } else if (newerThan.isAt(event)
                     || (newerThan.equals(Trigger.CALM) && event.kind() == TraceEvent.Kind.FAULT_END)) {
                 hasOlderLine |= !counts.isEmpty() && edition.has(Behaviour.FRESH_LINES_WHEN_CALM);
                 counts.clear();
-                copies = new Copies<>();
+                copies = new Copies<>(edition);
                 printer = Optional.empty();
             }
         }
 
-        private void onLine(Address by, String file, ProgramObservation.Output output) {
+        private void onLine(Address by, String file, ProgramObservation.Output output, long nowNanos) {
             String text = output.line();
             Address counted = who == Who.EACH ? by : TraceEvent.noNode();
             if (count(counted) >= times || !(nodes.isEmpty() || nodes.contains(by))) {
@@ -139,7 +143,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             }
             lines++;
             if (sought.isIn(text)) {
-                counts.merge(counted, copies.isNew(file, by) ? 1 : 0, Integer::sum);
+                counts.merge(counted, copies.add(file, by, nowNanos) == Copies.Kind.NEW ? 1 : 0, Integer::sum);
                 printer = Optional.of(by);
                 line = output.shown();
             } else if (who != Who.NONE) {

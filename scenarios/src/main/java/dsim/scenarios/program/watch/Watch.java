@@ -38,6 +38,20 @@ public final class Watch {
     private static final ImmutableSet<WatchRule.Key> COUNTED =
             ImmutableSet.of(WatchRule.Key.DELIVER, WatchRule.Key.UNIQUE);
 
+    /** The facts that mean another event each time they are reported. Other facts may be repeated without harm. */
+    private static final ImmutableSet<WatchRule.Key> EVENTS = ImmutableSet.of(
+            WatchRule.Key.DELIVER,
+            WatchRule.Key.UNIQUE,
+            WatchRule.Key.ACQUIRE,
+            WatchRule.Key.RELEASE,
+            WatchRule.Key.BEGIN,
+            WatchRule.Key.END,
+            WatchRule.Key.FAIL);
+
+    /** The facts that checks ignore once their node has exited. */
+    private static final ImmutableSet<WatchRule.Key> OF_RUNNING_NODES =
+            ImmutableSet.of(WatchRule.Key.LEADER, WatchRule.Key.STATE, WatchRule.Key.LINK);
+
     private record Hold(String lock, String holder) {}
 
     /** A fact as a line states it. It keeps only a hash of the values, which may be long. */
@@ -54,12 +68,13 @@ public final class Watch {
     private final IdleRules idle;
     private final Consumer<Observation> facts;
     private final Set<Hold> holds = new LinkedHashSet<>();
-    private final Copies<Statement> copies = new Copies<>();
+    private final Copies<Statement> copies;
 
     private final Gaps gaps;
     private final Operations operations;
     private final LongSupplier nowNanos;
     private long startNanos;
+    private long pausedNanos;
 
     /**
      * Creates the watch of a process.
@@ -83,7 +98,8 @@ public final class Watch {
         this.facts = facts;
         this.gaps = gaps;
         this.nowNanos = nowNanos;
-        this.operations = new Operations(node, config.edition().has(Behaviour.RETRIED_OPERATIONS), facts, gaps);
+        this.operations = new Operations(node, config.edition(), facts, gaps);
+        this.copies = new Copies<>(config.edition());
     }
 
     /** Takes over from the watch of the node's previous process. */
@@ -94,6 +110,7 @@ public final class Watch {
     /** A node with a rule for the leader takes part from its start. If no rule can tell that it leads, its number does. */
     public void onStart(int number) {
         startNanos = nowNanos.getAsLong();
+        gaps.onStart(node);
         if (config.has(WatchRule.Key.LEADER)) {
             facts.accept(new ProgramObservation.KnowsLeader(WatchRule.NONE));
             Template self = new Template(WatchRule.SELF);
@@ -117,7 +134,44 @@ public final class Watch {
                 line,
                 rule -> rule.read(line, config.edition(), expand),
                 rule -> rule.readOn(line, expand),
-                statement -> copies.isNew(output, statement));
+                statement -> isNew(output, statement, line));
+    }
+
+    private boolean isNew(String output, Statement statement, String line) {
+        Copies.Kind kind = copies.add(output, statement, runningNanos());
+        if (kind == Copies.Kind.UNCLEAR && EVENTS.contains(statement.fact)) {
+            gaps.add(new Gap(
+                    node,
+                    COUNTED.contains(statement.fact) ? Gap.Kind.MISSING : Gap.Kind.MISLEADING,
+                    ImmutableSet.of(statement.fact),
+                    "later repeated '" + Ascii.truncate(line, QUOTED, "...")
+                            + (output.isEmpty() ? "' on the screen" : "' in " + output)
+                            + ", which may be a copy or a second event",
+                    "Let the rule with '" + statement.fact
+                            + "' match in only one place, or write both lines at the same moment"));
+            return false;
+        }
+        return kind != Copies.Kind.COPY;
+    }
+
+    /** The time on a clock that stops while the process is paused. */
+    private long runningNanos() {
+        return nowNanos.getAsLong() - pausedNanos;
+    }
+
+    /** Notes that dsim has stopped a thread that would have gone on at once. */
+    public void onInterruption() {
+        copies.onInterruption(runningNanos());
+    }
+
+    /** Notes that a pause has delayed the process by this time. */
+    public void onDelay(long nanos) {
+        pausedNanos += nanos;
+    }
+
+    /** Notes that the process has opened a file whose lines may wait in a buffer before dsim sees them. */
+    public void onBufferedFile(String file) {
+        copies.onBufferedFile(file, runningNanos());
     }
 
     /** Notes that the end of a line is missing. Any rule for lines might have matched there. */
@@ -149,9 +203,10 @@ public final class Watch {
                 rule -> rule.readOn(message, expand),
                 statement -> true);
         if (source == WatchRule.Source.SENDS) {
-            operations.onSent(message.content(), nowNanos.getAsLong());
+            operations.onSent(message, nowNanos.getAsLong());
         }
-        ImmutableSet<WatchRule.Key> unread = factsOf(rule -> rule.source() == source && rule.needsRestOf(message));
+        ImmutableSet<WatchRule.Key> unread =
+                factsOf(rule -> rule.source() == source && rule.needsRestOf(message, config.edition()));
         if (!unread.isEmpty()) {
             gaps.add(new Gap(
                     node,
@@ -273,7 +328,17 @@ public final class Watch {
     }
 
     /** The end of a process releases its locks, as a crash does. */
-    public void onExit() {
+    public void onExit(int status) {
         holds.forEach(hold -> facts.accept(new Property.Released(hold.lock, hold.holder, "")));
+        if (status != 0
+                && config.exceptions() == ProgramSettings.Exceptions.FAIL
+                && config.edition().has(Behaviour.ERROR_EXITS_ARE_GAPS)) {
+            gaps.addUntilRestart(new Gap(
+                    node,
+                    Gap.Kind.MISSING,
+                    OF_RUNNING_NODES.stream().filter(config::has).collect(ImmutableSet.toImmutableSet()),
+                    "exited with status " + status + ", so the check could not judge it",
+                    "Keep the program running. If it may give up, add 'exceptions: allowed' to the group " + group));
+        }
     }
 }
