@@ -36,7 +36,7 @@ public final class ProcessPrograms implements Programs {
 
         @Override
         public Programs open(Scenario scenario) {
-            return new ProcessPrograms(scenario, ProgramNode::launcher);
+            return new ProcessPrograms(scenario, (launcher, nodes) -> launcher.open(scenario.seed(), nodes));
         }
     }
 
@@ -47,13 +47,13 @@ public final class ProcessPrograms implements Programs {
     /** Any node's sockets lead to what all nodes share. */
     private Optional<Host> host = Optional.empty();
 
-    ProcessPrograms(Scenario scenario, Function<ProgramNode, Launcher> launchers) {
+    ProcessPrograms(Scenario scenario, RunState.Opener opener) {
         this.scenario = scenario;
         this.nodes = ProgramNode.all(scenario);
         this.run = new RunState(
                 scenario.seed(),
                 nodes,
-                launchers,
+                opener,
                 MessageNaming.typesIn(scenario.faults()),
                 new Traffic(nodes, Checker.isIn(scenario)));
     }

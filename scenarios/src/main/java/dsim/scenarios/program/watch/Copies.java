@@ -1,11 +1,13 @@
 package dsim.scenarios.program.watch;
 
+import com.google.common.collect.Iterables;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Recognizes what one process writes to several outputs, such as the screen and a log, in whatever order and format. A copy is the
@@ -57,16 +59,15 @@ final class Copies<T> {
     Kind add(String output, T statement, long nowNanos) {
         Originals originals = byStatement.computeIfAbsent(statement, any -> new Originals());
         int first = originals.next.getOrDefault(output, 0);
-        for (int i = first; i < originals.all.size(); i++) {
-            Original original = originals.all.get(i);
-            boolean isSameMoment = isSameMoment(original.atNanos, nowNanos);
-            if (isSameMoment || original.atNanos >= bufferedSinceNanos.getOrDefault(output, Long.MAX_VALUE)) {
-                originals.next.put(output, i + 1);
-                return isSameMoment || original.output.isEmpty() ? Kind.COPY : Kind.UNCLEAR;
-            }
-        }
-        if (first < originals.all.size()
-                && (output.isEmpty() || originals.all.get(first).output.isEmpty())) {
+        long bufferedSince = bufferedSinceNanos.getOrDefault(output, Long.MAX_VALUE);
+        Predicate<Original> isRecent = each -> isSameMoment(each.atNanos, nowNanos) || each.atNanos >= bufferedSince;
+        List<Original> open = originals.all.subList(first, originals.all.size());
+        if (!open.isEmpty() && isRecent.test(Iterables.getLast(open))) {
+            int index = Iterables.indexOf(open, isRecent::test);
+            Original original = open.get(index);
+            originals.next.put(output, first + index + 1);
+            return isSameMoment(original.atNanos, nowNanos) || original.output.isEmpty() ? Kind.COPY : Kind.UNCLEAR;
+        } else if (!open.isEmpty() && (output.isEmpty() || open.get(0).output.isEmpty())) {
             originals.next.put(output, first + 1);
             return Kind.UNCLEAR;
         }

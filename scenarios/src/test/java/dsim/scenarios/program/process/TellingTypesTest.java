@@ -29,6 +29,10 @@ class TellingTypesTest {
         byte[] pickle = HexFormat.of().parseHex(hex);
 
         assertEquals(Optional.of(type), Payloads.typeOfObjects(pickle));
+        assertEquals(
+                Optional.of(type),
+                PickledObjects.typeOf(
+                        PickledMessage.of(pickle).orElseThrow().values().get(0)));
         for (int at = 0; at < pickle.length; at++) {
             byte[] cut = Arrays.copyOf(pickle, at);
             byte[] changed = pickle.clone();

@@ -55,6 +55,34 @@ class SettingsIT {
         assertThat(ran.seconds().get(0)).isCloseTo(seconds, within(0.3));
     }
 
+    /** On Linux, a send with a user timeout of 0.5 s fails after about 0.8 s if the peer does not read. */
+    @ParameterizedTest
+    @CsvSource({"7, 5, TimeoutError, 1.8", "7, 0.3, sent, 1.3", "6, 5, sent, 6"})
+    void userTimeoutEndsAConnectionWhosePeerDoesNotRead(int edition, String nap, String line, double seconds)
+            throws IOException {
+        ProgramLab.Ran ran = lab.with("p.py", """
+                import sys, time
+                from socket import *
+                if sys.argv[1:]:
+                    peer, _ = create_server(("", 7000)).accept()
+                    time.sleep(float(sys.argv[1]))
+                    try:
+                        while peer.recv(1 << 20): pass
+                    except ConnectionResetError: pass
+                else:
+                    peer = create_connection(("s", 7000))
+                    peer.setsockopt(IPPROTO_TCP, TCP_USER_TIMEOUT, 500)
+                    peer.setsockopt(SOL_SOCKET, SO_SNDBUF, 10_000)
+                    peer.sendall(bytes(500_000))
+                    print("sent")
+                """)
+                .run("nodes: {s: {python: p.py %s}, c: {python: p.py, edition: %d, start: {at: 1s}}}"
+                        .formatted(nap, edition));
+
+        assertThat(ran.lines()).singleElement().asString().startsWith(line);
+        assertThat(ran.seconds().get(0)).isCloseTo(seconds, within(0.2));
+    }
+
     /** With these options, grpcio 1.71 ends the call after 3.6 s if its peer falls silent. */
     @ParameterizedTest
     @CsvSource({"'pause: s', UNAVAILABLE, 4.5", "'pause: c', ended, 4.5", "'for: 2s, pause: s', ended, 21"})

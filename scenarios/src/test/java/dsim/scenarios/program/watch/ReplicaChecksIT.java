@@ -9,15 +9,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules for histories, states, unique values and terms, from printed lines to the exit code. */
+/** Incomplete rules are refused, and the checks of leaders work together with faults and actors. */
 @Tag("proof")
 class ReplicaChecksIT {
-
-    private static final String OPERATIONS =
-            "{line: 'cas (\\w+) (\\w+)', begin: cas, expected: $1, value: $2}, {line: 'ok (\\w+)', end: $1}, {line: refused, fail: true}";
 
     private PythonLab lab;
 
@@ -37,44 +33,6 @@ class ReplicaChecksIT {
         long nodes = 1 + lines.chars().filter(each -> each == '/').count();
         return lab.run("nodes: {p: {python: 'a.py {n} \"" + lines + "\"', count: " + nodes + ", watch: [" + rules
                 + "]}}\nexpect: [{" + check + "}]");
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "cas None 1,ok True,cas 2 3,ok false|0",
-                "cas None 1,refused,cas 1 2,ok true|1",
-                "cas None 1,cas 1 2,ok true|0",
-                "cas None 1,ok maybe|5"
-            })
-    void judgesAHistory(String lines, int exitCode) throws IOException {
-        run(OPERATIONS, "linearizable: register", lines).assertSays(exitCode);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"1,2/2|0", "1,2/1|1", "1/2,stay/2,stay|0", "1,stay/1,stay/stay|5"})
-    void comparesStates(String lines, int exitCode) throws IOException {
-        run("{line: '(\\d)', state: $1}", "finally: same-state", lines).assertSays(exitCode);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"1,2/3|0", "1,2/1|1", "1|5"})
-    void findsARepeatedValue(String lines, int exitCode) throws IOException {
-        run("{line: '(\\d)', unique: $1}", "always: unique", lines).assertSays(exitCode);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"1,1/2|0", "1,2/2|1", "1,2|5"})
-    void findsTwoLeadersOfATerm(String lines, int exitCode) throws IOException {
-        run("{line: '(\\d)', leader: self, term: $1}", "always: one-leader-per-term", lines)
-                .assertSays(exitCode);
     }
 
     @ParameterizedTest

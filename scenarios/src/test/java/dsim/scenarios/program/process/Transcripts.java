@@ -1,0 +1,100 @@
+package dsim.scenarios.program.process;
+
+import com.google.common.base.Splitter;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Programs;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.testkit.ScriptedNodes;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Feeds written lines and messages to the rules of {@code watch}. Everything except the processes is real, and a run takes
+ * milliseconds.
+ *
+ * <p>In a transcript, {@code " / "} separates the nodes of the group {@code p}. The first step of a node happens at 1 s. A comma
+ * leads to the next second, and {@code &} joins the steps of one moment. A step is a printed line, or one of these:
+ *
+ * <ul>
+ *   <li>{@code a.log LINE} writes to a file, and {@code buffer a.log} opens a file as Java does.
+ *   <li>{@code > TEXT} and {@code > 0xDIGITS} send a datagram to p1. Node n has the port 6000 + n.
+ *   <li>{@code @ SECONDS} waits until that time, {@code nap SECONDS} sleeps, and {@code stall SECONDS} is a thread switch.
+ *   <li>{@code lock} and {@code unlock} use a lock that all nodes share.
+ *   <li>{@code exit STATUS} ends the process, and {@code -} does nothing.
+ * </ul>
+ */
+public record Transcripts(Path directory) {
+
+    /**
+     * Plays a transcript for 30 s.
+     *
+     * @param group further keys of the group
+     * @param rest further keys of the scenario
+     */
+    public RunResult run(String transcript, String group, String rest) throws IOException {
+        List<List<String>> nodes = Splitter.on(" / ")
+                .splitToStream(transcript)
+                .map(Transcripts::steps)
+                .toList();
+        Files.writeString(directory.resolve("p.py"), "");
+        Scenario scenario = new ScriptedNodes(directory)
+                .read("{stop: {at: 30s}, nodes: {p: {python: p.py, count: " + nodes.size() + ", " + group + "}}, "
+                        + rest + "}");
+        return ScenarioRun.of(scenario, new Player(directory, nodes));
+    }
+
+    private static List<String> steps(String ofNode) {
+        List<String> steps = new ArrayList<>();
+        int second = 0;
+        for (String moment : Splitter.on(", ").split(ofNode)) {
+            steps.add("@ " + ++second);
+            steps.addAll(Splitter.on('&').trimResults().splitToList(moment));
+        }
+        return steps;
+    }
+
+    private static final class Player implements TraceSink, Programs.Provider, Launcher.Session {
+        private final Path directory;
+        private final List<List<String>> nodes;
+        private final Set<TranscriptProcess> lockHolders = new HashSet<>();
+
+        Player(Path directory, List<List<String>> nodes) {
+            this.directory = directory;
+            this.nodes = nodes;
+        }
+
+        @Override
+        public Programs open(Scenario scenario) {
+            return new ProcessPrograms(scenario, (launcher, ofLanguage) -> this);
+        }
+
+        @Override
+        public NodeProcess start(Launcher.Start start) {
+            return new TranscriptProcess(start, nodes.get(start.node().number() - 1), lockHolders);
+        }
+
+        @Override
+        public Path directory() {
+            return directory;
+        }
+
+        @Override
+        public String switchScope(ProgramNode node) {
+            return "the transcript";
+        }
+
+        @Override
+        public void on(TraceEvent event) {}
+
+        @Override
+        public void close() {}
+    }
+}
