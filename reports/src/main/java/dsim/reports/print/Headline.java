@@ -2,6 +2,7 @@ package dsim.reports.print;
 
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import java.util.Optional;
@@ -45,5 +46,10 @@ final class Headline {
                         .anyMatch(section -> section instanceof Table table
                                 && table.key().equals("checks")
                                 && table.rows().isEmpty());
+    }
+
+    /** Whether a section is the trail of a failure. */
+    static boolean isTrail(Section section) {
+        return section.key().equals("story");
     }
 }

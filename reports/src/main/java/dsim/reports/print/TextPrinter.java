@@ -2,6 +2,7 @@ package dsim.reports.print;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
@@ -28,6 +29,9 @@ public final class TextPrinter {
     private static final int ROWS_MAX = 60;
     private static final int BRIEF_ROWS_MAX = 12;
 
+    /** The most lines of a short answer that shows the trail of a failure. */
+    private static final int FAILURE_LINES_MAX = 32;
+
     private final TextStyle style;
     private final boolean isBrief;
     private final PlainText text;
@@ -46,24 +50,69 @@ public final class TextPrinter {
     /** The document as text in a style, terminated by a line end. */
     public static String print(Document document, TextStyle style) {
         boolean hasAnswer = document.sections().stream().anyMatch(Answer.class::isInstance);
-        return new TextPrinter(style, style.isBrief() && hasAnswer).document(document);
+        if (style.isBrief() && hasAnswer) {
+            return brief(document, style);
+        }
+        List<Section> sections = new ArrayList<>(document.sections());
+        sections.add(new Paragraphs("", "", Answer.in(document.sections()).sentences()));
+        return new TextPrinter(style, false).document(document, sections);
     }
 
-    private String document(Document document) {
+    /**
+     * The short answer. If it shows the trail of a failure and is too long, it first loses the evidence after the trail, then its later
+     * warnings, and then its later sentences.
+     */
+    private static String brief(Document document, TextStyle style) {
         Answer answer = Answer.in(document.sections());
+        List<Section> evidence = new ArrayList<>(answer.evidence());
+        List<Section> warnings = new ArrayList<>(document.sections().stream()
+                .filter(section -> section.key().equals("warnings"))
+                .toList());
+        List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer));
+        int trail = Iterables.indexOf(evidence, Headline::isTrail);
+        while (true) {
+            String text = new TextPrinter(style, true)
+                    .document(
+                            document,
+                            Iterables.concat(
+                                    evidence,
+                                    warnings,
+                                    List.of(new Paragraphs("", "", ImmutableList.copyOf(sentences)))));
+            if (trail < 0 || text.lines().count() <= FAILURE_LINES_MAX) {
+                return text;
+            } else if (evidence.size() > trail + 1) {
+                evidence.remove(evidence.size() - 1);
+            } else if (!warnings.isEmpty()
+                    && warnings.get(0) instanceof Paragraphs shown
+                    && !shown.key().isEmpty()
+                    && !shown.paragraphs().isEmpty()) {
+                warnings = List.of(withoutLastWarning(shown));
+            } else if (!sentences.isEmpty()) {
+                sentences.remove(sentences.size() - 1);
+            } else {
+                return text;
+            }
+        }
+    }
+
+    private static Paragraphs withoutLastWarning(Paragraphs warnings) {
+        int kept = warnings.paragraphs().size() - 1;
+        return kept == 0
+                ? new Paragraphs("", "", ImmutableList.of("There are warnings, which --details shows."))
+                : new Paragraphs(
+                        warnings.key(),
+                        "Warnings (--details shows more)",
+                        warnings.paragraphs().subList(0, kept));
+    }
+
+    private String document(Document document, Iterable<Section> sections) {
         PlainText.folded(document.title(), 2 * INDENT.length(), style.width()).forEach(text::line);
         if (isBrief) {
             Headline.question(document)
                     .ifPresent(question ->
                             PlainText.wrapped(question, style.width()).forEach(text::line));
-            answer.evidence().forEach(this::section);
-            document.sections().stream()
-                    .filter(section -> section.key().equals("warnings"))
-                    .forEach(this::section);
-        } else {
-            document.sections().forEach(this::section);
         }
-        section(new Paragraphs("", "", isBrief ? sentencesBelowEvidence(answer) : answer.sentences()));
+        sections.forEach(this::section);
         return text.gap() + ending(document);
     }
 

@@ -66,6 +66,18 @@ function createStage(canvas) {
     stroke(colour.series[1], partition ? 4 : 2, [9, 7]);
   }
 
+  /** Marks the way of each message that belongs to the trail of the failure. */
+  function drawTrail() {
+    for (const flight of moment.flights.filter(each => run.inTrail.has(each.sent))) {
+      pen.beginPath();
+      addLine(pointOnWay(flight, 0), flight.point);
+      stroke(TRAIL_COLOUR, 5);
+      pen.beginPath();
+      pen.arc(...flight.point, 13, 0, 2 * Math.PI);
+      fill(TRAIL_COLOUR, 0.6);
+    }
+  }
+
   function drawFlights(type, flights) {
     const isFaint = run.isHeartbeat[type], look = run.look[type], style = colour.series[look % 6];
     const areFew = moment.flights.length <= FEW_FLIGHTS, size = isFaint || !areFew ? 3 : 6;
@@ -197,6 +209,7 @@ function createStage(canvas) {
       byType[flight.type].push(flight);
     }
     drawNetwork();
+    drawTrail();
     byType.forEach((flights, type) => flights.length && drawFlights(type, flights));
     drawArrows(selected);
     moment.nodes.forEach((node, position) => drawNode(node, position, position === selected));

@@ -23,14 +23,15 @@ function createPlayer(parent, colours, onTime) {
   const story = make('ol', side, {className: 'story'});
 
   const stage = createStage(canvas);
-  let run, pace, colour, moment, stops, millis = 0, nanos = 0, selected = -1, isPlaying = false, frame, frameTime;
+  let run, pace, colour, moment, stops, clicked, millis = 0, nanos = 0, selected = -1, isPlaying = false, frame, frameTime;
   new ResizeObserver(() => run && draw()).observe(canvas);
 
   function draw(isMoved = false) {
     moment = momentAt(run, pace, millis, nanos);
     stage.draw(run, moment, colour, selected);
     controls.show(millis, moment.nanos, isPlaying);
-    const event = latest(run.scene.captions, nanos), listed = latest(run.scene.story, nanos), sentence = narrationAt(run, nanos);
+    const event = latest(run.scene.captions, nanos), sentence = narrationAt(run, nanos);
+    const listed = clicked?.at === nanos ? clicked : latest(run.scene.story, nanos);
     const isCurrent = sentence && sentence.at > (event?.at ?? -1) && millis - pace.millisAt(sentence.at) < SENTENCE_STAYS;
     setText(headline, event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '');
     setText(narration, isCurrent ? sentence.text : '');
@@ -80,6 +81,12 @@ function createPlayer(parent, colours, onTime) {
     draw(true);
   }
 
+  function openRow(row) {
+    clicked = row;
+    if (row.events?.length) player.onrow(row.events[0]);
+    goTo(row.at);
+  }
+
   function step(direction) {
     const before = isPlaying ? pace.nanosAt(millis - 700) : nanos;
     goTo(direction > 0 ? stops.find(stop => stop > nanos) ?? run.end : stops.findLast(stop => stop < before) ?? 0);
@@ -99,7 +106,7 @@ function createPlayer(parent, colours, onTime) {
 
   /** The times of the events that matter. Of an algorithm without news, these include sentences that are well apart from others. */
   function findStops() {
-    const times = [...run.scene.stops];
+    const times = [...run.scene.stops, ...run.scene.trail.map(row => row.at)];
     for (const {at} of run.scene.hasNews ? [] : run.scene.narration) {
       if (times.every(time => Math.abs(pace.millisAt(time) - pace.millisAt(at)) > 2500)) times.push(at);
     }
@@ -117,7 +124,11 @@ function createPlayer(parent, colours, onTime) {
     root.style.setProperty('--rows', rowsHeight(run) + 'px');
     root.classList.toggle('wide', run.scene.width > 1300 && run.scene.places.length > 3 || run.scene.cuts.some(cut => cut.isPartition));
     root.classList.toggle('grouped', run.scene.looks.all.some(look => look.group));
-    if (!run.scene.story.length) run.scene.story = run.scene.captions;
+    const hasTrail = run.scene.trail.length > 0;
+    root.classList.toggle('failed', hasTrail);
+    story.setAttribute('aria-label', hasTrail ? 'Trail of the failure' : 'Main events');
+    if (hasTrail) root.prepend(story); else side.append(story);
+    run.scene.story = [run.scene.trail, run.scene.story].find(rows => rows.length) ?? run.scene.captions;
     stops = findStops();
     root.hidden = false;
     controls.load(run, pace);
@@ -126,8 +137,9 @@ function createPlayer(parent, colours, onTime) {
     run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.nodes[node]}));
     choice.value = selected = selected < run.scene.places.length ? selected : -1;
     story.replaceChildren();
-    for (const {at, text} of run.scene.story.slice(0, 100)) {
-      const item = make('button', make('li', story), {type: 'button', onclick: () => goTo(at)});
+    for (const row of run.scene.story.slice(0, 100)) {
+      const {at, text} = row;
+      const item = make('button', make('li', story), {type: 'button', onclick: () => openRow(row)});
       make('time', item, {textContent: (at / 1e9).toFixed(3) + ' s'});
       make('span', item, {textContent: text});
     }
@@ -138,6 +150,8 @@ function createPlayer(parent, colours, onTime) {
     onnode() {},
     /** Called with the sending and the identity of a message that was clicked. */
     onmessage() {},
+    /** Called with the event of a row of the trail that was clicked. */
+    onrow() {},
     /** Called after each picture with the selected node, if there is one, and whether the run is playing. */
     ondraw() {},
     /** An element below the state of the selected node, for a page that knows more about it. */

@@ -1,5 +1,8 @@
 const DASHES = [[], [12, 3], [10, 3, 2, 3], [5, 2]];
 
+/** The colour that marks the trail of a failure, on light and dark pages. */
+const TRAIL_COLOUR = '#f2c200';
+
 /** Draws messages and the other events. */
 function eventPainter(view, pen, colour, {label, isNamed}) {
   const {run, shown, rowOf, hiddenNames, byOrder, from, to, scroll, selected, width, left, row} = view;
@@ -13,14 +16,14 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     return [...(cut(x1) || [x1, y1]), ...(cut(x2) || [x2, y2])];
   }
 
-  /** Highlights the differences from the previous run. Messages that are no longer sent are dashed. */
-  function drawDifferences() {
-    pen.strokeStyle = pen.fillStyle = colour.series[1];
-    pen.globalAlpha = 0.35;
+  /** Draws a broad band under the chosen messages, and a square under the other chosen events. */
+  function highlight(isChosen, style, alpha) {
+    pen.strokeStyle = pen.fillStyle = style;
+    pen.globalAlpha = alpha;
     pen.lineWidth = 7;
     pen.beginPath();
     eachArrow(a => {
-      if (run.differs[run.from[a]]) {
+      if (isChosen(run.from[a])) {
         const [x1, y1, x2, y2] = ends(a);
         pen.moveTo(x1, y1);
         pen.lineTo(x2, y2);
@@ -28,11 +31,16 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
     });
     pen.stroke();
     for (let i = first(run.kind.length, j => position(j) >= from); i < run.kind.length && position(i) <= to; i++) {
-      if (run.differs[i] && run.isLocal(i) && rowOf[run.node[i]] >= 0) {
+      if (isChosen(i) && run.isLocal(i) && rowOf[run.node[i]] >= 0) {
         pen.fillRect(toX(position(i)) - 7, toY(run.node[i]) - 7, 14, 14);
       }
     }
     pen.globalAlpha = 1;
+  }
+
+  /** Highlights the differences from the previous run. Messages that are no longer sent are dashed. */
+  function drawDifferences() {
+    highlight(event => run.differs[event], colour.series[1], 0.35);
     pen.lineWidth = 2;
     pen.setLineDash([3, 5]);
     for (const gone of run.gone) {
@@ -47,6 +55,7 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
 
   function drawArrows(count) {
     if (run.differs) drawDifferences();
+    if (run.inTrail.size) highlight(event => run.inTrail.has(event), TRAIL_COLOUR, 0.6);
     const groups = [];
     eachArrow(a => {
       const key = run.look[run.name[run.from[a]]] * 2 + (isFaint(run.from[a]) && isFaint(run.to[a]) ? 0 : 1);
@@ -78,12 +87,12 @@ function eventPainter(view, pen, colour, {label, isNamed}) {
       }
     }
     pen.globalAlpha = 1;
-    if (count <= 80) {
-      eachArrow(a => {
+    eachArrow(a => {
+      if (run.inTrail.has(run.from[a]) || count <= 80 && (!isFaint(run.from[a]) || !isFaint(run.to[a]))) {
         pen.fillStyle = colour.series[run.look[run.name[run.from[a]]] % 6];
-        if (!isFaint(run.from[a]) || !isFaint(run.to[a])) nameArrow(a);
-      });
-    }
+        nameArrow(a);
+      }
+    });
     pen.strokeStyle = pen.fillStyle = colour.bad;
     pen.lineWidth = 2;
     const size = count > 1000 ? 2 : 4;

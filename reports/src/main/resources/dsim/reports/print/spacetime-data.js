@@ -72,6 +72,8 @@ function readRun(bytes) {
   }
   return Object.assign(run, {
     SEND, DELIVER, DROP,
+    /** The events in the trail of a failure. A message is there by its sending. */
+    inTrail: new Set(run.scene.trail?.flatMap(row => row.events)),
     /** Whether an event is the arrival or loss of a message. */
     isEnd: event => kind[event] === DELIVER || kind[event] === DROP,
     /** Whether an event is neither end of a message. */

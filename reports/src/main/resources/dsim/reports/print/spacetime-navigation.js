@@ -34,10 +34,12 @@ function createNavigation(view, on) {
     select(-1);
   }
 
-  /** Shows where the condition of the first failed check became false, or else the whole run if it fits. */
+  /** Shows the trail of the first failed check, or else the whole run if it fits. */
   function openAtStart() {
     const failed = view.run.marks.find(mark => mark.isFailure), fault = view.run.spans.find(span => !span.node);
-    if (Number.isFinite(view.run.scene.onset)) {
+    if (view.run.inTrail.size) {
+      openTrail();
+    } else if (Number.isFinite(view.run.scene.onset)) {
       centre(view.run.scene.onset);
     } else if (failed) {
       open(failed);
@@ -48,6 +50,16 @@ function createNavigation(view, on) {
       const begin = Math.max(0, Math.min(fault ? ofTime(fault.from) - wide / 2 : 0, end() - wide));
       setRange(begin - wide / 50, begin + wide);
     }
+  }
+
+  /** Shows the trail. If it spans too many events to be read, this shows the part with most of its rows, and of these the latest. */
+  function openTrail() {
+    const events = [...view.run.inTrail].sort((a, b) => a - b), span = view.width - view.left;
+    const part = events.map(last => events.filter(event => event <= last && event >= last - span / 2))
+        .reduce((best, next) => next.length >= best.length ? next : best);
+    const from = position(part[0]), to = position(part.at(-1)), margin = Math.max(3, (to - from) / 12);
+    setRange(from - margin, to + 2 * margin);
+    scrollBy(toY(view.run.node[part.at(-1)]) - height() / 2);
   }
 
   function select(event, isMoving = true) {

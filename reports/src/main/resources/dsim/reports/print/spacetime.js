@@ -24,7 +24,7 @@ function spaceTime(root, link = () => {}) {
   const cursor = make('div', plot, {className: 'cursor', hidden: true});
   make('p', root, {textContent: 'This space-time diagram has a row for each node, and time runs to the right. An arrow is a message; '
       + 'a cross ends one that was lost. Diamonds are what nodes report, circles are timers. A coloured part of a row is a role, such as '
-      + 'leader; a grey one is a node that is down.', className: 'hint'});
+      + 'leader; a grey one is a node that is down. Yellow marks the trail of a failure.', className: 'hint'});
   const detail = make('div', root, {className: 'detail'});
   detail.setAttribute('aria-live', 'polite');
   const keys = keysDialog(root);
@@ -34,7 +34,7 @@ function spaceTime(root, link = () => {}) {
   let remembering, now = -1, isInSight = false;
   new IntersectionObserver(entries => isInSight = entries.at(-1).isIntersecting, {threshold: 0.2}).observe(canvas);
   ['pointerdown', 'wheel', 'keydown'].forEach(input => canvas.addEventListener(input, event => event.key === ' ' || player.pause()));
-  player.onmessage = sent => go.select(sent);
+  player.onmessage = player.onrow = event => go.select(event);
   listenToKeys(view, go, screen.redraw, {root, canvas, search, keys});
   listenToPointer(view, go, canvas);
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Section;
+import dsim.document.SpaceTime;
 import dsim.reports.print.HtmlPrinter;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
@@ -15,7 +16,6 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.diagram.DrawnRun;
-import dsim.scenarios.hunt.EventColumns;
 import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.hunt.FailureReport;
 import dsim.scenarios.hunt.RelevantVariations;
@@ -39,6 +39,9 @@ final class FailureFiles {
 
     /** The sections of a report about the written files, and the commands that reproduce the failure. */
     record Written(ImmutableList<Section> sections, ImmutableList<Command> next) {}
+
+    /** The page of a failing run, and its diagram for the page of the search. */
+    private record Page(String html, SpaceTime diagram) {}
 
     @Option(names = "--no-shrink", description = "Does not shrink the failing scenario.")
     private boolean noShrink;
@@ -126,7 +129,7 @@ final class FailureFiles {
             best.flatMap(failing -> Suspect.of(failing.result()))
                     .ifPresent(node -> next.add(console.call().with("run", file.toString(), "--debug", node)));
             return new Written(
-                    best.flatMap(this::complete).orElseGet(() -> FailureReport.brief(draft, failure, file.toString())),
+                    best.map(this::complete).orElseGet(() -> FailureReport.brief(draft, failure, file.toString())),
                     next.build());
         }
 
@@ -142,16 +145,20 @@ final class FailureFiles {
             }
         }
 
-        private Optional<ImmutableList<Section>> complete(Failing failing) {
+        private ImmutableList<Section> complete(Failing failing) {
             Optional<String> neighbour = writeNeighbour(failing);
-            EventColumns events = new EventColumns(failing.result(), failing.failure());
+
             RelevantVariations relevant = new RelevantVariations();
             // Shrinking leaves only the variations that the failure needs.
             Predicate<Variation> mayMatter = variation -> !noShrink || relevant.contains(variation);
-            return reporting(() -> page(events, relevant))
-                    .map(page -> write(name + ".html", page))
-                    .flatMap(page -> reporting(() ->
-                            FailureReport.sections(failing, file.toString(), neighbour, events.lines(), mayMatter)));
+            ImmutableList.Builder<Section> sections = ImmutableList.builder();
+            Optional<Page> page = reporting(() -> page(relevant));
+            page.ifPresent(drawn -> {
+                write(name + ".html", drawn.html());
+                sections.add(drawn.diagram());
+            });
+            return sections.addAll(FailureReport.sections(failing, file.toString(), neighbour, mayMatter))
+                    .build();
         }
 
         /** Writes the scenario that passes without the last fault, if there is one, and returns its path. */
@@ -178,13 +185,13 @@ final class FailureFiles {
         }
 
         /** The HTML report of the scenario that has been written. The listeners follow its run. */
-        private String page(TraceSink... listeners) {
+        private Page page(TraceSink... listeners) {
             ParseResult reading = new ScenarioSource(console).read(file.toString(), Overrides.none());
-            Document page = DrawnRun.of(reading.orThrow(), listeners)
-                    .report()
+            DrawnRun run = DrawnRun.of(reading.orThrow(), listeners);
+            Document page = run.report()
                     .next(console.call().with("run", file.toString()))
                     .document();
-            return HtmlPrinter.print(page, live.program(console, reading));
+            return new Page(HtmlPrinter.print(page, live.program(console, reading)), run.diagram());
         }
     }
 }

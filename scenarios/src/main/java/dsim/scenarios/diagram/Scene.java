@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trail.Trail;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -161,6 +162,7 @@ final class Scene {
                 .put("captions", json(captions.all))
                 .put("story", json(captions.listed()))
                 .put("stops", ImmutableList.copyOf(captions.important.keySet()))
+                .put("trail", recorded.trail.stream().map(this::json).toList())
                 .put("onset", onsetNanos)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
                 .put("narration", json(recorded.narration))
@@ -171,6 +173,19 @@ final class Scene {
     /** The coordinates of a place, in thousandths of the height. */
     static List<Long> json(Point2D place) {
         return List.of(Math.round(1000 * place.getX()), Math.round(1000 * place.getY()));
+    }
+
+    private ImmutableMap<String, Object> json(Trail.Row row) {
+        return ImmutableMap.of(
+                "at",
+                row.atNanos(),
+                "text",
+                PlainText.escaped(row.words()),
+                "events",
+                row.events().stream()
+                        .map(recorded::rowOf)
+                        .filter(event -> event >= 0)
+                        .toList());
     }
 
     private ImmutableMap<String, Object> json(Cut cut) {

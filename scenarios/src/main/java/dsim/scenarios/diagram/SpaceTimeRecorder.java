@@ -15,6 +15,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.narration.Narrator;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trail.Trail;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
@@ -36,7 +37,7 @@ import java.util.function.Consumer;
  * Records the events of a run for its space-time diagram. Of a run with more than {@value #MESSAGES_MAX} messages, it keeps an
  * even sample, and one period in full if the caller knows which. Its memory is limited, however long the run is.
  */
-public final class SpaceTimeRecorder implements TraceSink {
+public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
 
     /** The greatest number of messages in a diagram. */
     static final int MESSAGES_MAX = 1_000_000;
@@ -78,6 +79,9 @@ public final class SpaceTimeRecorder implements TraceSink {
 
     final AppearanceRecorder appearances = new AppearanceRecorder();
     final FailureOnset onset = new FailureOnset();
+
+    /** The trail of the first failure; empty if no check has failed. */
+    List<Trail.Row> trail = List.of();
 
     /** The number of messages that were left out because no node has their address. */
     private long unaddressed;
@@ -278,6 +282,11 @@ public final class SpaceTimeRecorder implements TraceSink {
         return false;
     }
 
+    @Override
+    public void onTrail(List<Trail.Row> rows) {
+        trail = rows;
+    }
+
     private Timer timer(TraceEvent event) {
         return new Timer(position(event.node()), event.subject());
     }
@@ -385,6 +394,8 @@ public final class SpaceTimeRecorder implements TraceSink {
                 .takeWhile(each -> each.atNanos == event.timeNanos())
                 .filter(each -> each.kind == event.kind()
                         && places.get(each.node).equals(event.node().host())
+                        && (each.kind != Kind.SEND
+                                || places.get(each.peer).equals(event.peer().host()))
                         && (each.text == 0 || texts.get(each.text).equals(cut(event.subject()))))
                 .findFirst();
     }

@@ -80,7 +80,10 @@ public final class ExplorationReport {
                 "Exploration of " + scenario.name(),
                 status(),
                 summary(isInterrupted),
-                sections.addAll(failure).build());
+                ImmutableList.<Section>builder()
+                        .addAll(failure)
+                        .addAll(sections.build())
+                        .build());
     }
 
     private Status status() {

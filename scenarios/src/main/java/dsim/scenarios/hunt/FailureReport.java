@@ -6,6 +6,7 @@ import dsim.document.Facts;
 import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
+import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -31,13 +32,14 @@ public final class FailureReport {
                 facts(failure), listing(draft, file), Answer.of(sentence(failure), "The scenario is in " + file + "."));
     }
 
+    /** The failure as data. Readers get a sentence. */
     private static Facts facts(Failure failure) {
         return Facts.of(
                 "failure",
-                "Failure",
-                Facts.fact("check", failure.check()),
-                new Facts.Fact("at", "at", new Value.Time(failure.atNanos())),
-                Facts.fact("observed", failure.explanation()));
+                "",
+                new Facts.Fact("check", "", failure.check()),
+                new Facts.Fact("at", "", new Value.Time(failure.atNanos())),
+                new Facts.Fact("observed", "", failure.explanation()));
     }
 
     private static Listing listing(ScenarioDraft draft, String file) {
@@ -53,29 +55,26 @@ public final class FailureReport {
     }
 
     /**
-     * All sections about a scenario that fails. This runs it again.
+     * All sections about a scenario that fails.
      *
      * @param file where it is written
      * @param neighbour the file with the scenario that passes without the last fault
      */
     public static ImmutableList<Section> sections(Shrinker.Failing smallest, String file, Optional<String> neighbour) {
-        return sections(smallest, file, neighbour, EventColumns.of(smallest.result(), smallest.failure()), any -> true);
+        return sections(smallest, file, neighbour, any -> true);
     }
 
     /**
-     * Builds the sections without another run, for a caller that has the {@linkplain EventColumns#lines events} already.
+     * All sections about a scenario that fails, with a choice of its variations.
      *
      * @param mayMatter chooses the variations that the short answer explains
      */
     public static ImmutableList<Section> sections(
-            Shrinker.Failing smallest,
-            String file,
-            Optional<String> neighbour,
-            ImmutableList<String> events,
-            Predicate<Variation> mayMatter) {
+            Shrinker.Failing smallest, String file, Optional<String> neighbour, Predicate<Variation> mayMatter) {
+
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
-        sections.add(facts(failure)).addAll(FailureStory.in(smallest.result()));
+        sections.addAll(FailureStory.in(smallest.result())).add(facts(failure));
         variations(smallest, any -> true).ifPresent(sections::add);
         variations(smallest, mayMatter).map(Answer.of()::showing).ifPresent(sections::add);
         sections.add(listing(smallest.draft(), file));
@@ -87,11 +86,7 @@ public final class FailureReport {
                                 .list("faults")
                                 .get(smallest.draft().list("faults").size() - 1))
                         + "."))));
-        sections.add(new Listing(
-                "events",
-                (failure.isOfChecker(smallest.result()) ? "Some events of the run" : "Events that led to the failure")
-                        + " (> sends, < receives, x> lost)",
-                events));
+        sections.add(events(smallest));
         ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()
                 .flatMap(algorithm -> algorithm.assumptions().stream().map(each -> algorithm + " assumes: " + each))
                 .collect(ImmutableList.toImmutableList());
@@ -102,7 +97,7 @@ public final class FailureReport {
                     assumptions));
         }
         sections.add(new Listing("test", "As a test", test(smallest, file)));
-        return sections.add(answer(smallest, file)).build();
+        return sections.build();
     }
 
     private static Optional<Section> variations(Shrinker.Failing smallest, Predicate<Variation> isChosen) {
@@ -112,11 +107,16 @@ public final class FailureReport {
                 : Optional.of(new Paragraphs("variations", "What varies in the failing scenario", sentences));
     }
 
-    private static Answer answer(Shrinker.Failing smallest, String file) {
-        return Answer.of(
-                        sentence(smallest.failure()),
-                        "The scenario is in " + file + ", and the page beside it plays the run.")
-                .showing(FailureStory.shortFormIn(smallest.result()).toArray(Section[]::new));
+    /** The trail as lines, for the JSON field {@code events}. Readers see it as a table. */
+    private static Listing events(Shrinker.Failing smallest) {
+        Table trail = (Table) FailureStory.in(smallest.result()).get(0);
+        return new Listing(
+                "events",
+                "",
+                trail.rows().stream()
+                        .map(row -> RunReport.time(((Value.Time) row.get(0)).nanos()) + " "
+                                + ((Value.Text) row.get(1)).text())
+                        .collect(ImmutableList.toImmutableList()));
     }
 
     private static ImmutableList<String> test(Shrinker.Failing smallest, String file) {

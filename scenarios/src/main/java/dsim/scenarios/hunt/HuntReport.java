@@ -1,7 +1,6 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -97,6 +96,9 @@ public final class HuntReport {
         if (outcomes.leftOut() > 0) {
             all.add(new Paragraphs("notes", "Notes", ImmutableList.of(outcomes.leftOutSentence())));
         }
+        List<Section> evidence = all.build().stream()
+                .filter(section -> isEvidence(section) && (failure.isEmpty() || listsSeveralFailures(section)))
+                .toList();
         all.add(Answer.of(
                         result.runs() == 1 && !isInterrupted
                                 ? SeedList.range(result.hunt().firstSeed(), 1).hint()
@@ -106,8 +108,8 @@ public final class HuntReport {
                                 : "",
                         outcomes.lack().orElse(""),
                         firstOpen())
-                .showing(Iterables.toArray(Iterables.filter(all.build(), this::isEvidence), Section.class)));
-        all.addAll(failure);
+                .showing(evidence.toArray(Section[]::new)));
+
         Status verdict = outcomes.verdict(Outcomes.Demand.EVERY_RUN);
         if (verdict != Status.PASS) {
             all.addAll(IgnoredSettings.sections(result.ignored())).add(IgnoredSettings.answer(result.ignored()));
@@ -116,7 +118,10 @@ public final class HuntReport {
                 "Hunt in " + result.hunt().scenario().name(),
                 verdict,
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
-                all.build());
+                ImmutableList.<Section>builder()
+                        .addAll(failure)
+                        .addAll(all.build())
+                        .build());
     }
 
     /** The places of thread switches only matter as a limit of a hunt that has found nothing. Warnings are shown anyway. */
@@ -130,6 +135,11 @@ public final class HuntReport {
             case "warnings" -> false;
             default -> true;
         };
+    }
+
+    /** Beside the trail of a failure, a short answer shows only that other seeds have failed in another way. */
+    private static boolean listsSeveralFailures(Section section) {
+        return section instanceof Table failures && failures.rows().size() > 1;
     }
 
     private boolean hasFaults() {

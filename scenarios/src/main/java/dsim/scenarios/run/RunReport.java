@@ -10,7 +10,6 @@ import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
 import dsim.check.Judged;
-import dsim.check.Property;
 import dsim.check.Requests;
 import dsim.check.Verdict;
 import dsim.document.Answer;
@@ -35,7 +34,6 @@ import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.Programs;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
@@ -168,14 +166,16 @@ public final class RunReport {
     public Document document() {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
-        boolean leadsWithRoles = status() == Status.FAIL;
-        all.addAll(leadsWithRoles ? roles : List.of());
+        List<Section> story = FailureStory.in(result);
         diagram.ifPresent(all::add);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
+        story.stream().filter(each -> !(each instanceof Answer)).forEach(all::add);
         result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
-        all.addAll(leadsWithRoles ? List.of() : roles);
+        all.addAll(roles);
         all.add(timeline(), faults());
-        Stream.concat(result.sections().stream().filter(each -> !isTopology(each)), sections.stream())
+        Stream.concat(
+                        result.sections().stream().filter(each -> !isTopology(each) && !story.contains(each)),
+                        sections.stream())
                 .filter(each -> !(each instanceof Answer))
                 .forEach(all::add);
         all.add(metrics());
@@ -286,21 +286,12 @@ public final class RunReport {
         return "a fault had no effect" + (scenario.claims().isEmpty() ? "" : ", or a check had nothing to judge");
     }
 
-    /** The reason why a check passed or failed; for a failure also the last relevant event, and for a vacuous check what to do. */
+    /** The reason why a check passed or failed; for a vacuous check also what to do. */
     public static String explanation(Verdict verdict) {
         return (verdict.isVerbatim()
                         ? verdict.explanation().replace('\t', ' ')
                         : EventText.readable(verdict.explanation()))
-                + verdict.cause()
-                        .filter(event -> !isQuoted(event.subject()))
-                        .map(event -> "; last change at " + time(event.timeNanos()) + ": " + EventText.words(event))
-                        .orElse("")
                 + (verdict.advice().isEmpty() ? "" : ". " + verdict.advice());
-    }
-
-    /** Whether the explanation of a check has this observation already. */
-    private static boolean isQuoted(Object observation) {
-        return observation instanceof ProgramObservation.Raised || observation instanceof Property.Event;
     }
 
     // ---- facts
@@ -395,7 +386,10 @@ public final class RunReport {
             now.values().forEach(holders -> row.add(Value.of(holders)));
             rows.add(row.build());
         }
-        return new Table("timeline", moments.isEmpty() ? "" : "Timeline", columns.build(), 1, rows.build());
+        // The page of a failure has its trail, and its diagram shows all faults and roles.
+        boolean isReplaced = diagram.isPresent() && !FailureStory.in(result).isEmpty();
+        return new Table(
+                "timeline", moments.isEmpty() || isReplaced ? "" : "Timeline", columns.build(), 1, rows.build());
     }
 
     private static Moment at(Map<Long, Moment> moments, long nanos) {

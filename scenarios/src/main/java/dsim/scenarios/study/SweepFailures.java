@@ -11,7 +11,9 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.SweepReport.Run;
 import dsim.scenarios.trial.RunOutcome;
@@ -74,9 +76,16 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                 && run.events() <= REPEATED_EVENTS_MAX
                 && run.failed().stream().noneMatch(failure -> failure.check().equals(ScenarioRun.NOT_STOPPED));
         return run.outcome() == Status.FAIL && isShort
-                ? Answer.in(ScenarioRun.of(scenario.withSeed(run.seed())).sections())
-                        .sentences()
+                ? sentencesOfAlgorithms(ScenarioRun.of(scenario.withSeed(run.seed())))
                 : ImmutableList.of();
+    }
+
+    private static ImmutableList<String> sentencesOfAlgorithms(RunResult result) {
+        List<Section> story = FailureStory.in(result);
+        return Answer.in(result.sections().stream()
+                        .filter(section -> !story.contains(section))
+                        .toList())
+                .sentences();
     }
 
     /** How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0. */

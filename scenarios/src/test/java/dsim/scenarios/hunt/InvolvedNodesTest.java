@@ -3,12 +3,12 @@ package dsim.scenarios.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.fault.FaultReport;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.util.List;
@@ -46,8 +46,7 @@ class InvolvedNodesTest {
         List<String> highest = Lists.transform(
                 result.ledger().lines().get(0).parts(),
                 part -> part.get(part.size() - 1).host());
-        String header =
-                EventColumns.of(result, Failure.of(result).orElseThrow()).get(0);
+        String trail = FailureStory.in(result).get(0).toString();
         assertEquals(2, highest.size());
         assertEquals(
                 highest.stream().sorted().toList(),
@@ -55,6 +54,6 @@ class InvolvedNodesTest {
                         .map(Address::host)
                         .sorted()
                         .toList());
-        assertTrue(Splitter.on(' ').splitToList(header).containsAll(highest), header);
+        assertTrue(highest.stream().allMatch(node -> trail.contains(node + " is the")), trail);
     }
 }

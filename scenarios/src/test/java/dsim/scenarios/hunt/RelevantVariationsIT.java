@@ -2,7 +2,6 @@ package dsim.scenarios.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Paragraphs;
@@ -41,8 +40,7 @@ class RelevantVariationsIT {
         RelevantVariations relevant = new RelevantVariations();
         ScenarioRun.evaluate(failing.result().scenario(), relevant);
 
-        List<Section> report =
-                FailureReport.sections(failing, "s.yaml", Optional.empty(), ImmutableList.of(), relevant::contains);
+        List<Section> report = FailureReport.sections(failing, "s.yaml", Optional.empty(), relevant::contains);
 
         assertThat(Variation.values()).allMatch(each -> relevant.contains(each) == (each == expected));
         assertThat(variationsIn(report)).hasSize(3);

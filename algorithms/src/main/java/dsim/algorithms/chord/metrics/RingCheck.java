@@ -1,5 +1,6 @@
 package dsim.algorithms.chord.metrics;
 
+import com.google.common.collect.ImmutableList;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.Condition;
@@ -24,6 +25,7 @@ public final class RingCheck implements Condition {
     private final Function<RingView, Optional<String>> defect;
     private final String noun;
     private final ToLongFunction<RingView> cases;
+    private final Map<Peer, TraceEvent> lastLinks = new HashMap<>();
     private long evaluatedAt = -1;
     private Optional<String> found = Optional.empty();
 
@@ -58,6 +60,9 @@ public final class RingCheck implements Condition {
     @Override
     public void on(TraceEvent event) {
         ring.on(event);
+        if (event.subject() instanceof Linked linked) {
+            lastLinks.put(linked.self(), event.copy());
+        }
     }
 
     private Optional<String> defect() {
@@ -81,6 +86,27 @@ public final class RingCheck implements Condition {
     @Override
     public String explanation() {
         return defect().orElseGet(this::description);
+    }
+
+    /** The last links of a member that has lost the ring, or else of a member with the wrong successor. */
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return Cycles.of(ring)
+                .lost()
+                .or(() -> withWrongSuccessor(ring).map(Linked::self))
+                .map(lastLinks::get)
+                .map(ImmutableList::of)
+                .orElse(ImmutableList.of());
+    }
+
+    private static Optional<Peer> rightSuccessor(RingView ring, Linked member) {
+        return ring.owner(member.self().id().add(BigInteger.ONE));
+    }
+
+    private static Optional<Linked> withWrongSuccessor(RingView ring) {
+        return ring.members().stream()
+                .filter(member -> !ring.next(member).map(Linked::self).equals(rightSuccessor(ring, member)))
+                .findFirst();
     }
 
     private String description() {
@@ -178,15 +204,10 @@ public final class RingCheck implements Condition {
 
     /** {@code successors-right}: the first live successor of each member is the next member. */
     public static Optional<String> successorsRight(RingView ring) {
-        for (Linked member : ring.members()) {
-            Optional<Peer> right = ring.owner(member.self().id().add(BigInteger.ONE));
-            Optional<Peer> present = ring.next(member).map(Linked::self);
-            if (!present.equals(right)) {
-                return Optional.of("the successor of " + member.self() + " is "
-                        + present.map(Peer::toString).orElse("none") + ", not " + right.orElseThrow());
-            }
-        }
-        return Optional.empty();
+        return withWrongSuccessor(ring)
+                .map(member -> "the successor of " + member.self() + " is "
+                        + ring.next(member).map(next -> next.self().toString()).orElse("none") + ", not "
+                        + rightSuccessor(ring, member).orElseThrow());
     }
 
     /** {@code keys-at-their-owner}: the owner of each entry holds it. */

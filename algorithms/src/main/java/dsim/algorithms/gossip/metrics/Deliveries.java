@@ -35,7 +35,7 @@ final class Deliveries implements TraceSink {
     /** A message since it was originated. */
     static final class Message {
         final RumourId id;
-        private final long atNanos;
+        final TraceEvent origination;
 
         /** The number of peers that should receive it. */
         long audience;
@@ -43,9 +43,9 @@ final class Deliveries implements TraceSink {
         /** The number of these that did. */
         long reached;
 
-        private Message(RumourId id, long atNanos, long audience) {
+        private Message(RumourId id, TraceEvent origination, long audience) {
             this.id = id;
-            this.atNanos = atNanos;
+            this.origination = origination;
             this.audience = audience;
         }
     }
@@ -110,7 +110,7 @@ final class Deliveries implements TraceSink {
         int number = messages.size();
         long audience = (long) memberCount - (origin.isPresent() ? 1 : 0);
         messageNumbers.put(id, number);
-        messages.add(new Message(id, event.timeNanos(), audience));
+        messages.add(new Message(id, event.copy(), audience));
         missing += audience;
         origin.ifPresent(member -> member.received.add(number));
     }
@@ -128,7 +128,7 @@ final class Deliveries implements TraceSink {
             duplicate = duplicate.or(() -> Optional.of(new Duplicate(event.node(), heard.rumour())));
             return;
         }
-        latencyNanos.recordValue(event.timeNanos() - message.atNanos);
+        latencyNanos.recordValue(event.timeNanos() - message.origination.timeNanos());
         if (member.isPresent() && number >= member.get().firstMessage) {
             message.reached++;
             missing--;

@@ -52,6 +52,11 @@ final class GossipChecks {
                                         .orElseGet(() -> Numbers.counted(
                                                         deliveries.messages().size(), "message")
                                                 + " reached every peer that had joined"))
+                .quoting(() -> observed.messages().stream()
+                        .filter(each -> each.reached < each.audience)
+                        .limit(1)
+                        .map(each -> each.origination)
+                        .toList())
                 .judging("delivery", observed::count)
                 .advising("Run until a message has reached another peer");
     }

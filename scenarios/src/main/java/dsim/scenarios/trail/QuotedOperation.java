@@ -1,4 +1,4 @@
-package dsim.scenarios.run;
+package dsim.scenarios.trail;
 
 import dsim.check.Operation;
 import dsim.check.Verdict;
@@ -84,12 +84,14 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return value.orElse("nothing");
     }
 
-    /** Describes the operation, such as {@code n1 writes k = 7 (acknowledged at 1.020 s)}. */
+    /** Describes the operation after the name of its node, such as {@code writes k = 7 (acknowledged at 1.020 s)}. */
     String words() {
-        String outcome = isRefused() ? "refused" : isRead() ? "answered" : "acknowledged";
-        return node() + " " + action() + " ("
-                + end.map(event -> outcome + " at "
-                                + RunReport.time(event.timeNanos()).replace(' ', '\u00a0'))
+        if (isRead() && hasSucceeded()) {
+            return action() + " (asked at " + StepText.time(begin.timeNanos()) + ")";
+        }
+        String outcome = isRefused() ? "refused" : "acknowledged";
+        return action() + " ("
+                + end.map(event -> outcome + " at " + StepText.time(event.timeNanos()))
                         .orElse("no answer before the failure")
                 + ")";
     }

@@ -1,6 +1,6 @@
-package dsim.scenarios.run;
+package dsim.scenarios.trail;
 
-import static dsim.scenarios.run.QuotedOperation.shown;
+import static dsim.scenarios.trail.QuotedOperation.shown;
 
 import com.google.common.collect.ImmutableList;
 import dsim.check.Operation;

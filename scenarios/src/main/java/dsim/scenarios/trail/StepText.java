@@ -1,0 +1,196 @@
+package dsim.scenarios.trail;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
+import dsim.check.Property;
+import dsim.check.Verdict;
+import dsim.document.Numbers;
+import dsim.fault.FaultKind;
+import dsim.fault.FaultReport;
+import dsim.network.DropReason;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.WatchRule;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts the steps of a trail into words. */
+final class StepText {
+
+    private static final int CONTENT_MIN = 30;
+
+    private final FailedRun run;
+    private final Complaint complaint;
+    private final MessageText texts;
+    private final List<String> values;
+    private final Map<Step, String> narration = new HashMap<>();
+
+    StepText(FailedRun run, List<Step> recorded, Complaint complaint, MessageText texts, List<String> values) {
+        this.run = run;
+        this.complaint = complaint;
+        this.texts = texts;
+        this.values = values;
+        run.scenario().algorithms().forEach(algorithm -> narrate(algorithm, recorded));
+    }
+
+    /** Lets an algorithm describe its own observations. Its narrator may keep state, so it reads the other events too. */
+    private void narrate(Algorithm<?, ?, ?> algorithm, List<Step> recorded) {
+        Set<Address> nodes = run.scenario().groupsThatRun(algorithm).stream()
+                .flatMap(group -> group.addresses().stream())
+                .collect(ImmutableSet.toImmutableSet());
+        Function<TraceEvent, Optional<String>> narrator = algorithm.narrator();
+        for (Step step : recorded) {
+            if (nodes.contains(step.node()) && step.atNanos() <= run.failure().atNanos()) {
+                try {
+                    narrator.apply(step.event)
+                            .filter(any -> step.is(Kind.OBSERVATION))
+                            .ifPresent(sentence -> narration.put(step, sentence));
+                } catch (RuntimeException e) {
+                    return; // the narrator needs an event that was not kept, so later observations are shown with their
+                    // fields
+                }
+            }
+        }
+    }
+
+    static String time(long nanos) {
+        return Numbers.grouped(nanos / 1e9, 3) + "\u00a0s";
+    }
+
+    /** Whether a message can join the row of others: it has the same content and fate, and the same sender or receiver. */
+    boolean fitsInto(List<Step> row, Step next) {
+        Step first = row.get(0);
+        return first.isMessage()
+                && next.isMessage()
+                && texts.of(first).equals(texts.of(next))
+                && fate(first).equals(fate(next))
+                && (row.stream()
+                                .allMatch(step -> step.origin.coincidesWith(next.origin)
+                                        && !step.receiver().equals(next.receiver()))
+                        || row.stream()
+                                .allMatch(step -> step.receiver().equals(next.receiver())
+                                        && !step.sender().equals(next.sender())));
+    }
+
+    /** Describes one step, or several messages that share a row, in about a given number of characters. */
+    String of(List<Step> row, int length) {
+        Step first = row.get(0);
+        if (!first.isMessage()) {
+            return MessageText.shortened(sentence(first), length, values);
+        }
+        String link = names(row, Step::sender) + " -> " + names(row, Step::receiver) + ": ";
+        String fate = fate(first);
+        return link
+                + MessageText.shortened(
+                        texts.of(first), Math.max(CONTENT_MIN, length - link.length() - fate.length()), values)
+                + fate;
+    }
+
+    private static String names(List<Step> row, Function<Step, Address> node) {
+        return row.stream().map(node).map(Address::host).distinct().collect(Collectors.joining(", "));
+    }
+
+    /** If something did not happen, it matters which messages the nodes keep repeating. */
+    private boolean countsRepetitions(Step message) {
+        return complaint.isOmission && values.isEmpty() && message.repetitions > 1;
+    }
+
+    /** Whether two messages belong to the same series of repetitions, for which one row is enough. */
+    boolean areOneSeries(Step one, Step other) {
+        return countsRepetitions(one)
+                && countsRepetitions(other)
+                && one.channel().equals(other.channel())
+                && one.subject().equals(other.subject());
+    }
+
+    private String fate(Step message) {
+        List<String> notes = new ArrayList<>();
+        if (message.origin.isSplit) {
+            notes.add("first part of a split write");
+        } else if (MessageText.isRestOfWrite(message.subject())) {
+            notes.add("rest of a split write");
+        }
+        if (message.isDuplicate) {
+            notes.add("duplicate");
+        }
+        if (Faults.isLostBy(DropReason.LOSS, message) || Faults.isLostBy(DropReason.CUT, message)) {
+            notes.add("lost");
+        } else if (message.isLost()) {
+            notes.add("lost: "
+                    + (Faults.isLostBy(DropReason.DOWN, message)
+                            ? "receiver down"
+                            : message.end.orElseThrow().reason()));
+        } else if (message.is(Kind.SEND)) {
+            notes.add("still on its way");
+        } else if (message.isLate) {
+            notes.add("sent " + Numbers.seconds((message.atNanos() - message.origin.atNanos()) / 1e9) + " ago");
+        }
+        if (countsRepetitions(message)) {
+            notes.add(Numbers.grouped(message.repetitions) + " more follow");
+        }
+        return notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")";
+    }
+
+    private String sentence(Step step) {
+        String node = step.node().host();
+        Optional<String> end = step.end.map(event -> time(event.timeNanos()));
+        return switch (step.event.kind()) {
+            case FAULT ->
+                step.subject() instanceof FaultReport.Line line
+                        ? run.faultText().apply(line)
+                        : texts.of(step);
+            case CRASH ->
+                node
+                        + (step.subject() == FaultKind.POWER_LOSS ? " loses power" : " crashes")
+                        + end.map(at -> ", and restarts at " + at).orElse("");
+            case PAUSE -> node + " pauses" + end.map(at -> " until " + at).orElse("");
+            case START -> node + " starts";
+            case PERSIST -> node + " has last saved: " + texts.of(step);
+            case TIMER -> node + "'s timer fires: " + texts.of(step);
+            case ACTION -> node + " gets a request: " + texts.of(step);
+            case DISCONNECT ->
+                node + "'s connection to " + step.event.peer().host() + " ends ("
+                        + Ascii.toLowerCase(step.event.reason()).replace('_', ' ') + ")";
+            default ->
+                predicate(step)
+                        .map(words -> node + " " + words)
+                        .or(() -> Optional.ofNullable(narration.get(step)))
+                        .orElseGet(() -> node + " reports " + texts.of(step));
+        };
+    }
+
+    /** The words after the name of the node, for the observations that dsim itself defines. */
+    private Optional<String> predicate(Step step) {
+        Object subject = step.subject();
+        if (subject instanceof Property.Event event) {
+            return Optional.of(event.narration());
+        } else if (subject instanceof ProgramObservation.Output) {
+            return Optional.of(
+                    (subject instanceof ProgramObservation.Logged ? "logs '" : "prints '") + texts.of(step) + "'");
+        } else if (subject instanceof ProgramObservation.Raised raised) {
+            return Optional.of("runs into an error at " + raised.place());
+        } else if (subject instanceof ProgramObservation.KnowsLeader knows) {
+            return Optional.of(
+                    switch (knows.leader()) {
+                        case WatchRule.SELF -> "leads";
+                        case WatchRule.NONE -> "knows no leader";
+                        case WatchRule.OTHER -> "follows another node";
+                        default -> "takes " + knows.leader() + " for the leader";
+                    });
+        } else if (subject instanceof FailedRun.Promotion promotion) {
+            return Optional.of("becomes " + promotion.role());
+        } else if (subject instanceof Verdict) {
+            return Optional.of("throws the exception");
+        }
+        return Optional.ofNullable(complaint.operations.get(step)).map(QuotedOperation::words);
+    }
+}

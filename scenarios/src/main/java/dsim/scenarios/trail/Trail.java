@@ -1,0 +1,159 @@
+package dsim.scenarios.trail;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.reports.print.PlainText;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+
+/** The few events of a run that show why a check has failed: its facts, the messages that led to them, and the faults in between. */
+public final class Trail {
+
+    /** The characters of a line that remain beside the time, in a terminal with 80 columns. */
+    private static final int WIDTH = 68;
+
+    private static final int LONG_MESSAGES = 5;
+
+    /** A listener of a run that also wants the trail, if the run fails. */
+    public interface Listener {
+
+        /** Receives the rows of the trail after the run. */
+        void onTrail(List<Row> rows);
+    }
+
+    /**
+     * A row of a trail.
+     *
+     * @param events one event, or the sendings of the messages that share the row
+     */
+    public record Row(long atNanos, String words, List<TraceEvent> events) {}
+
+    /**
+     * The part of a trail that fits into some lines.
+     *
+     * @param rows in order of time
+     * @param otherFaults a sentence that counts the faults without a row, if there are any
+     */
+    public record Excerpt(List<Row> rows, Optional<String> otherFaults) {}
+
+    private final List<QuotedOperation> operations;
+    private final Steps steps;
+    private final Complaint complaint;
+    private final Faults faults;
+    private final StepText text;
+    private final Ranking ranking;
+
+    /** Finds the trail among the events that a recorder has kept. */
+    public Trail(TrailRecorder recorder, FailedRun run) {
+        List<Step> recorded = recorder.steps();
+        MessageText texts = new MessageText(recorder, run.readable());
+        operations = recorder.operationsQuotedBy(run.failure());
+        steps = new Steps(recorded, run);
+        complaint = new Complaint(run, steps, texts, operations);
+        faults = new Faults(run, steps);
+        List<String> values = QuotedValues.of(complaint, steps, texts);
+        text = new StepText(run, recorded, complaint, texts, values);
+        ranking = new Ranking(steps, complaint, faults, texts, values, run.promotions());
+    }
+
+    /** Says in a sentence why the quoted operations are not linearizable, if they follow a well-known pattern. */
+    public Optional<String> contradiction() {
+        return Contradiction.among(operations);
+    }
+
+    /** The most telling rows that fit into a number of lines of a terminal. Only the most telling messages may take two lines. */
+    public Excerpt inLines(int lines) {
+        List<Step> ranked = ranking.withoutBackground();
+        List<Step> leading =
+                ranked.stream().filter(Step::isMessage).limit(LONG_MESSAGES).toList();
+        return excerpt(
+                ranked,
+                row -> row.stream().anyMatch(step -> leading.contains(step) || !step.isMessage())
+                        ? 2 * WIDTH - WIDTH / 5
+                        : WIDTH,
+                excerpt -> excerpt.rows.stream()
+                                        .mapToInt(row -> PlainText.wrapped(row.words, WIDTH)
+                                                .size())
+                                        .sum()
+                                + excerpt.otherFaults.stream().count()
+                        <= lines);
+    }
+
+    /** A number of the most telling rows, with longer messages. */
+    public Excerpt inRows(int rows) {
+        return excerpt(ranking.ranked(), row -> 3 * WIDTH, excerpt -> excerpt.rows.size() <= rows);
+    }
+
+    private Excerpt excerpt(List<Step> ranked, ToIntFunction<List<Step>> length, Predicate<Excerpt> fits) {
+        Set<Step> chosen = new LinkedHashSet<>();
+        Map<List<Step>, Row> written = new HashMap<>();
+        Excerpt best = new Excerpt(List.of(), faults.summaryWithout(chosen));
+        for (Step step : ranked) {
+            if (chosen.stream().anyMatch(shown -> text.areOneSeries(shown, step))) {
+                continue;
+            }
+            chosen.add(step);
+            Excerpt longer = new Excerpt(
+                    grouped(chosen).stream()
+                            .map(group -> written.computeIfAbsent(group, each -> row(each, length.applyAsInt(each))))
+                            .toList(),
+                    faults.summaryWithout(chosen));
+            if (fits.test(longer)) {
+                best = longer;
+            } else {
+                chosen.remove(step);
+            }
+        }
+        return best;
+    }
+
+    private List<List<Step>> grouped(Set<Step> chosen) {
+        List<List<Step>> groups = new ArrayList<>();
+        for (Step step :
+                ImmutableList.sortedCopyOf(Step.IN_ORDER.thenComparing(each -> each.is(Kind.PERSIST)), chosen)) {
+            if (groups.isEmpty() || !text.fitsInto(Iterables.getLast(groups), step)) {
+                groups.add(new ArrayList<>());
+            }
+            Iterables.getLast(groups).add(step);
+        }
+        return groups;
+    }
+
+    private Row row(List<Step> group, int length) {
+        return new Row(
+                group.get(0).atNanos(),
+                text.of(group, length),
+                group.stream().map(step -> step.origin.event).toList());
+    }
+
+    /** The last lines that the nodes of the failure have printed or logged, in order of time. */
+    public List<Row> lastLines(int ofEachNode) {
+        return complaint.nodes.stream()
+                .flatMap(node -> steps.at(node).reverse().stream()
+                        .filter(step -> step.subject() instanceof ProgramObservation.Output)
+                        .limit(ofEachNode))
+                .sorted(Step.IN_ORDER)
+                .map(step -> new Row(
+                        step.atNanos(),
+                        Ascii.truncate(
+                                step.node().host() + ": "
+                                        + ((ProgramObservation.Output) step.subject())
+                                                .line()
+                                                .replace('\t', ' '),
+                                3 * WIDTH,
+                                "..."),
+                        List.of(step.event)))
+                .toList();
+    }
+}

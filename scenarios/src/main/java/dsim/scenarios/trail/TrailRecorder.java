@@ -1,0 +1,121 @@
+package dsim.scenarios.trail;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.check.Operation;
+import dsim.check.Verdict;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Scenario;
+import dsim.trace.Payload;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceEvent.Kind;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Keeps the events that a {@link Trail} may need. Of a long run, it keeps the latest events before the first failure. */
+public final class TrailRecorder implements TraceSink {
+
+    private static final int EVENTS_BETWEEN_POLLS = 1024;
+    private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Sets.union(
+            STATE_CHANGES,
+            ImmutableSet.of(
+                    Kind.SEND, Kind.DELIVER, Kind.DROP, Kind.TIMER, Kind.ACTION, Kind.DISCONNECT, Kind.PERSIST)));
+
+    private final boolean checksHistory;
+    private final BooleanSupplier hasFailed;
+    private final List<TraceEvent> operations = new ArrayList<>();
+
+    /** Messages and timers are kept apart from the changes of state, which they would soon push out. */
+    private final EventRing traffic = new EventRing();
+
+    private final EventRing changes = new EventRing();
+    private final Map<Address, Object> persisted = new HashMap<>();
+    private Function<Payload, String> reader = Payload::text;
+    private boolean isAfterFailure;
+    private long lastIndex;
+    private long count;
+
+    /**
+     * Creates the recorder of a run.
+     *
+     * @param hasFailed whether a check of the run has failed already
+     */
+    public TrailRecorder(Scenario scenario, BooleanSupplier hasFailed) {
+        this.checksHistory = scenario.claims().stream().anyMatch(ExpectationSpec.History.class::isInstance);
+        this.hasFailed = hasFailed;
+    }
+
+    /** Sets the function that reads the whole text of a program's message, since its events contain only the beginning. */
+    public void readWith(Function<Payload, String> wholeText) {
+        reader = wholeText;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        lastIndex = event.index();
+        if (++count % EVENTS_BETWEEN_POLLS == 0) {
+            isAfterFailure = hasFailed.getAsBoolean();
+        }
+        switch (event.kind()) {
+            case PERSIST -> persisted.put(event.node(), event.subject());
+            case OBSERVATION -> {
+                if (checksHistory && event.subject() instanceof Operation) {
+                    operations.add(event.copy());
+                }
+                keep(changes, event);
+            }
+            case CRASH -> {
+                Object state = persisted.get(event.node());
+                if (state != null) {
+                    keep(changes, new TraceEvent().set(Kind.PERSIST, event.timeNanos(), event.node(), state));
+                }
+                keep(changes, event);
+            }
+            case START, PAUSE, RESUME -> keep(changes, event);
+            default -> keep(traffic, event);
+        }
+    }
+
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        keep(traffic, drop);
+    }
+
+    private void keep(EventRing ring, TraceEvent event) {
+        if (!isAfterFailure || !ring.isFull()) {
+            ring.add(event, lastIndex);
+        }
+    }
+
+    @Override
+    public ImmutableSet<Kind> kinds() {
+        return KINDS;
+    }
+
+    @Override
+    public boolean readsSizes() {
+        return false;
+    }
+
+    /** A step for each kept event, oldest first. */
+    List<Step> steps() {
+        return Stream.concat(changes.steps(), traffic.steps())
+                .sorted(Step.IN_ORDER)
+                .toList();
+    }
+
+    List<QuotedOperation> operationsQuotedBy(Verdict failure) {
+        return QuotedOperation.of(failure, operations);
+    }
+
+    String wholeText(Payload message) {
+        return reader.apply(message);
+    }
+}
