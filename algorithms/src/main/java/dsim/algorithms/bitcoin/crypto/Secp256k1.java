@@ -1,9 +1,12 @@
 package dsim.algorithms.bitcoin.crypto;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Bytes;
 import dsim.actor.ByteString;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
@@ -20,6 +23,15 @@ public final class Secp256k1 {
 
     /** The first byte of a compressed point with an even y coordinate. */
     private static final byte[] EVEN = {2};
+
+    /** The limit of {@link #VERIFIED}, which then takes about half a megabyte. */
+    private static final int VERIFIED_MAX = 1024;
+
+    /**
+     * The latest valid ECDSA signatures, each with its key and hash. All nodes of a run, and all seeds of a sweep, verify the same
+     * signatures, and that would take most of their time. The set changes no result.
+     */
+    private static final Set<ImmutableList<Object>> VERIFIED = new HashSet<>();
 
     private Secp256k1() {}
 
@@ -50,6 +62,33 @@ public final class Secp256k1 {
      * @param hash the signed hash: 32 bytes
      */
     public static boolean verifies(ByteString key, EcdsaSignature signature, ByteString hash) {
+        ImmutableList<Object> signed = ImmutableList.of(key, signature.r(), signature.s(), hash);
+        if (isKnown(signed)) {
+            return true;
+        }
+        boolean isValid = verifiesOnCurve(key, signature, hash);
+        if (isValid) {
+            remember(signed);
+        }
+        return isValid;
+    }
+
+    private static boolean isKnown(ImmutableList<Object> signed) {
+        synchronized (VERIFIED) {
+            return VERIFIED.contains(signed);
+        }
+    }
+
+    private static void remember(ImmutableList<Object> signed) {
+        synchronized (VERIFIED) {
+            if (VERIFIED.size() == VERIFIED_MAX) {
+                VERIFIED.clear();
+            }
+            VERIFIED.add(signed);
+        }
+    }
+
+    private static boolean verifiesOnCurve(ByteString key, EcdsaSignature signature, ByteString hash) {
         if (!isKey(key)) {
             return false;
         }

@@ -1,0 +1,31 @@
+package dsim.algorithms.bitcoin.crypto;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.actor.ByteString;
+import java.math.BigInteger;
+import org.junit.jupiter.api.Test;
+
+class Secp256k1Test {
+
+    private static final String X_OF_GENERATOR = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
+
+    /** If the private key and the nonce are both 1, the public key is the generator, r is its x coordinate, and s is r plus the hash. */
+    @Test
+    void acceptsAKnownSignatureOnlyWithItsOwnKeyAndHash() {
+        ByteString key = ByteString.ofHex("02" + X_OF_GENERATOR);
+        ByteString hash = ByteString.ofHex("00".repeat(31) + "01");
+        BigInteger r = new BigInteger(X_OF_GENERATOR, 16);
+        BigInteger s = r.add(BigInteger.ONE);
+        EcdsaSignature signature = new EcdsaSignature(r, s);
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertTrue(Secp256k1.verifies(key, signature, hash));
+            assertFalse(Secp256k1.verifies(ByteString.ofHex("03" + X_OF_GENERATOR), signature, hash));
+            assertFalse(Secp256k1.verifies(key, signature, ByteString.ofHex("00".repeat(31) + "02")));
+            assertFalse(Secp256k1.verifies(key, new EcdsaSignature(r, r), hash));
+            assertFalse(Secp256k1.verifies(key, new EcdsaSignature(s, s), hash));
+        }
+    }
+}
