@@ -80,7 +80,12 @@ final class LinkFaults {
     }
 
     private boolean isTaken(StreamKey candidate) {
-        return inForce.stream().anyMatch(other -> other.key.equals(candidate));
+        for (Begun other : inForce) {
+            if (other.key.equals(candidate)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void end(int handle) {
