@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocsTest {
 
     private static final Path ROOT = Path.of("..");
+    private static final Path README = ROOT.resolve("README.md");
     static final Pattern FILE = Pattern.compile("# file: (\\S+)\\n(?s:.*)");
     private static final Pattern LINE = Pattern.compile("(?:scenarios/target/)?dsim (.*?)(?:\\s+# exit (\\d+)| +#.*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
@@ -77,20 +78,22 @@ class DocsTest {
         }
     }
 
+    /** The selected pages, except the two that have tests of their own. */
     static List<Page> pages() throws IOException {
         Pattern selected = Pattern.compile(System.getProperty("pages", ""));
         return Page.all().stream()
                 .filter(page -> selected.matcher(page.toString()).find())
-                .filter(page -> !page.file().equals(LabsPageIT.PAGE))
+                .filter(page ->
+                        !page.file().equals(LabsPageIT.PAGE) && !page.file().equals(README))
                 .toList();
     }
 
     @Test
     void beginWithCommandsThatWork() throws IOException {
-        showCommandsThatWork(Page.read(ROOT.resolve("README.md")));
+        showCommandsThatWork(Page.read(README));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true) // -Dpages may select only the README
     @MethodSource("pages")
     @Tag("proof")
     void showCommandsThatWork(Page page) throws IOException {

@@ -47,6 +47,7 @@ class ReleaseArchiveIT {
     private String sh(String script) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
         shell.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
+        shell.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"); // for a short life
         Process process =
                 shell.directory(directory.toFile()).redirectErrorStream(true).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
