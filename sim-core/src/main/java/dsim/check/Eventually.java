@@ -12,7 +12,6 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -224,10 +223,25 @@ public final class Eventually implements Expectation {
         } else if (trivial != null && trivial.atNanos() >= since) {
             open = trivial;
         } else {
-            String period = String.format(
-                    Locale.ROOT, "not true from %.3f s (%s) to %.3f s: ", since / 1e9, after.word(), atNanos / 1e9);
-            missed = Verdict.of(name, condition, false, triggers, atNanos, period + condition.explanation(), cause);
+            missed = Verdict.of(name, condition, false, triggers, atNanos, missedSince(since), cause);
         }
+    }
+
+    /** Says what is wrong at a deadline, since when, and how much time the nodes had. */
+    private String missedSince(long triggerNanos) {
+        String now = condition.explanation();
+        String unchanged = cause.filter(change -> now.equals(explanation) && change.timeNanos() > triggerNanos)
+                .map(change -> ", and that has not changed since " + seconds(change.timeNanos()))
+                .orElse("");
+        String begin = after.isStartOfRun()
+                ? ""
+                : ". The time allowed began at " + seconds(triggerNanos)
+                        + (after.isCalm() ? ", when the faults were over" : ", with the " + after.word());
+        return now + unchanged + begin;
+    }
+
+    private static String seconds(long nanos) {
+        return Numbers.fixed(nanos / 1e9, 3) + " s";
     }
 
     @Override

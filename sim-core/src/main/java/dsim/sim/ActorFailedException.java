@@ -1,6 +1,7 @@
 package dsim.sim;
 
 import dsim.actor.Address;
+import dsim.trace.MessageTypes;
 import java.time.Duration;
 
 /** Thrown when an actor throws an exception, which is the cause. The run ends. */
@@ -13,7 +14,10 @@ public final class ActorFailedException extends RuntimeException {
     private final transient Object during;
 
     ActorFailedException(Address node, long timeNanos, Object during, Throwable cause) {
-        super("the actor of " + node.host() + " threw " + cause + " while it handled " + during, cause);
+        super(
+                "the actor of " + node.host() + " threw " + cause + " while it handled "
+                        + (during instanceof Record ? MessageTypes.nameOf(during) : during),
+                cause);
         this.node = node;
         this.timeNanos = timeNanos;
         this.during = during;

@@ -160,9 +160,7 @@ final class ExpectationTest {
         shared.on(late);
         eventually.on(late);
 
-        assertEquals(
-                "not true from 0.000 s (start) to 3.000 s: the switch is off",
-                eventually.verdict(9 * SECOND).explanation());
+        assertEquals("the switch is off", eventually.verdict(9 * SECOND).explanation());
     }
 
     @Test

@@ -239,8 +239,10 @@ public final class HtmlPrinter {
         } else if (section instanceof Table table
                 && !table.title().isEmpty()
                 && !table.rows().isEmpty()) {
+            html.append(Headline.isTrail(table) ? "<div class=\"trail-table\">" : "");
             title(section);
             table(TextTablePrinter.shown(table));
+            html.append(Headline.isTrail(table) ? "</div>\n" : "");
         }
     }
 

@@ -9,6 +9,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
+import dsim.trace.Payload;
 import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,9 @@ public interface Programs extends AutoCloseable {
 
     /** The sink through which rules and checkers see the messages. */
     TraceSink traffic();
+
+    /** The text of a message, including the end that {@link Payload#text} leaves out, as far as its bytes can be read. */
+    String wholeText(Payload message);
 
     /**
      * Calls a checker after the run.

@@ -13,6 +13,7 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.print.PlainText;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.trail.FailedRun;
 import dsim.scenarios.trail.Trail;
 import dsim.scenarios.trail.TrailRecorder;
@@ -72,10 +73,19 @@ public final class FailureStory {
                 result.scenario(),
                 failure,
                 failure.name().equals(ScenarioRun.NO_ACTOR_THROWS),
+                isOfChecker(result, failure),
                 result.ledger(),
                 promotions,
                 new FaultText(result.scenario())::inStory,
                 EventText::readable);
+    }
+
+    private static boolean isOfChecker(RunResult result, Verdict failure) {
+        return result.scenario().claims().stream()
+                .skip(result.verdicts().indexOf(failure))
+                .findFirst()
+                .flatMap(Checker::of)
+                .isPresent();
     }
 
     private static Answer shortForm(Verdict failure, Trail trail) {
@@ -86,14 +96,20 @@ public final class FailureStory {
                     "", PlainText.rightAligned(Numbers.grouped(row.atNanos() / 1e9, 3), TIME_WIDTH), row.words()));
         }
         excerpt.otherFaults().ifPresent(sentence -> rows.add(new Facts.Fact("", " ", sentence)));
-        return Answer.of(sentence(failure, trail.contradiction().orElseGet(() -> RunReport.explanation(failure))))
+        // If the check quotes a single operation, its own explanation is short, and may contain advice.
+        String reason = failure.quoted().size() < 2
+                ? RunReport.explanation(failure)
+                : trail.contradiction()
+                        .orElse(
+                                "the answers to the reads and writes contradict each other, in whatever order they took effect");
+        return Answer.of(sentence(failure, reason))
                 .showing(new Facts(TRAIL, "", ImmutableList.copyOf(rows)))
                 .leadingWith(1);
     }
 
     /** States that a check has failed, and why. The table of checks has the rest of a very long reason. */
     private static String sentence(Verdict failure, String reason) {
-        String shown = Ascii.truncate(reason.strip(), SENTENCE_MAX, "...");
+        String shown = Ascii.truncate(reason.strip(), SENTENCE_MAX, "...").replaceAll("(\\d) s\\b", "$1\u00a0s");
         return "The check '" + failure.name() + "' fails at "
                 + RunReport.time(failure.atNanos()).replace(' ', '\u00a0') + ": " + shown
                 + (shown.endsWith(".") ? "" : ".");

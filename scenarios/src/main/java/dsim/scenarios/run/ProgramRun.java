@@ -28,6 +28,7 @@ import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Variation;
+import dsim.scenarios.trail.TrailRecorder;
 import dsim.sim.Simulation;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
@@ -73,12 +74,14 @@ final class ProgramRun implements TraceSink {
             Scenario scenario,
             Simulation.Builder plan,
             List<TraceSink> listeners,
+            Optional<TrailRecorder> trail,
             Function<Simulation, RunResult> simulate) {
         Programs.Provider provider = FluentIterable.from(listeners).filter(Programs.Provider.class).stream()
                 .findFirst()
                 .orElse(Programs::open);
         try (Programs programs = provider.open(scenario)) {
             ProgramRun run = new ProgramRun(scenario, programs);
+            trail.ifPresent(recorder -> recorder.readWith(programs::wholeText));
             programs.starters(ImmutableList.copyOf(Iterables.filter(listeners, StepListener.class)))
                     .forEach(plan::program);
             Simulation simulation = plan.sink(run)
@@ -146,9 +149,7 @@ final class ProgramRun implements TraceSink {
         }
         lostData.section().ifPresent(lost -> {
             sections.add(lost);
-            if (FailureStory.shortFormIn(result).isEmpty()) { // otherwise the story names the lost data
-                sections.add(Answer.of().showing(lost));
-            }
+            sections.add(Answer.of().showing(lost));
         });
         if (outcome == Status.PASS && !findings.fixed().isEmpty()) {
             sections.add(notVaried(findings.fixed()));

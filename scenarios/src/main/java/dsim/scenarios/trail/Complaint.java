@@ -74,6 +74,18 @@ final class Complaint {
 
         List<Step> found = new ArrayList<>(operations.keySet());
         failure.facts().forEach(fact -> found.add(steps.of(fact)));
+        if (run.isOfChecker()) {
+            for (Address node : named.isEmpty() ? likelyNodes() : named) {
+                mostMentioned(steps.at(node).reverse().stream()
+                                .filter(step -> step.subject() instanceof ProgramObservation.Output))
+                        .ifPresent(found::add);
+            }
+            found.stream()
+                    .findFirst()
+                    .flatMap(this::counterpart)
+                    .filter(line -> !found.contains(line))
+                    .ifPresent(found::add);
+        }
         isOmission = found.size() < 2 && wrongStep.isEmpty();
         if (found.isEmpty()) {
             wrongStep.ifPresent(found::add);

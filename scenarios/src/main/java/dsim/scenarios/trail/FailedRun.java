@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
  *
  * @param failure the check that failed first
  * @param isException whether the failure is an exception that ended the run
+ * @param isOfChecker whether a user's checker has found the failure
  * @param promotions the moments at which nodes took a role, oldest first
  * @param faultText describes a fault
  * @param readable rewrites the text of an actor's message or observation for people
@@ -21,6 +22,7 @@ public record FailedRun(
         Scenario scenario,
         Verdict failure,
         boolean isException,
+        boolean isOfChecker,
         FaultReport faults,
         List<Promotion> promotions,
         Function<FaultReport.Line, String> faultText,

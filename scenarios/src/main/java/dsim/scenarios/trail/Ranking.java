@@ -10,6 +10,7 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,10 @@ final class Ranking {
     private final Faults faults;
     private final MessageText texts;
     private final List<String> values;
+
+    /** The nodes of the complaint, and the nodes whose messages have triggered its facts. */
+    private final Set<Address> central = new HashSet<>();
+
     private final Map<Step, Integer> ranks = new LinkedHashMap<>();
 
     Ranking(
@@ -57,6 +62,9 @@ final class Ranking {
         this.faults = faults;
         this.texts = texts;
         this.values = values;
+        central.addAll(complaint.nodes);
+        complaint.facts.forEach(
+                fact -> steps.trigger(complaint.completion(fact)).ifPresent(input -> central.add(input.sender())));
         applyRules(promotions);
     }
 
@@ -86,6 +94,7 @@ final class Ranking {
         showRoles(core, promotions);
         showFaults(core);
         showRemarks(core);
+        showReactions();
     }
 
     /** The {@link #ranked} steps without those that would only fill a short trail. */
@@ -143,6 +152,10 @@ final class Ranking {
                 POSSIBLE + offset,
                 inputs.stream().skip(1).flatMap(input -> causes(input).limit(1)));
 
+        propose(
+                LIKELY - NEXT + 4 * offset,
+                inputs.stream().limit(1).filter(this::lacksValues).flatMap(this::exchangeBefore));
+
         // The messages with a quoted value say more than the other recent steps of the node.
         int recent = (values.isEmpty() ? POSSIBLE : BACKGROUND - NEXT) + offset;
         Stream<Step> received = steps.before(fact.node(), fact).filter(step -> step.is(Kind.DELIVER));
@@ -165,13 +178,33 @@ final class Ranking {
             propose(recent + NEXT, reportsBefore(fact).limit(2));
         }
         if (complaint.isOmission && values.isEmpty()) {
-            propose(LIKELY + offset, newsBefore(fact).limit(2));
+            propose(LIKELY - NEXT + offset, newsBefore(fact).limit(2));
             reportsBefore(fact)
                     .filter(report -> report.type().equals(fact.type()))
                     .findFirst()
                     .ifPresent(before ->
                             propose(LIKELY + offset, Stream.concat(Stream.of(before), steps.trigger(before).stream())));
         }
+    }
+
+    /** Whether a message contains none of the quoted values. If it has led to a fact, an earlier message has prepared that fact. */
+    private boolean lacksValues(Step message) {
+        return message.isMessage()
+                && !values.isEmpty()
+                && values.stream().noneMatch(value -> Words.contains(texts.of(message), value));
+    }
+
+    /** The last different message of the same type on the same link, and its answer; empty if it had no answer. */
+    private Stream<Step> exchangeBefore(Step message) {
+        return steps.before(message.node(), message)
+                .filter(step -> step.channel().equals(message.channel())
+                        && !step.subject().equals(message.subject()))
+                .limit(1)
+                .flatMap(request -> steps.sentBy(message.node()).stream()
+                        .filter(sent -> sent.origin.coincidesWith(request)
+                                && sent.receiver().equals(request.sender()))
+                        .limit(1)
+                        .flatMap(answer -> Stream.of(request, answer)));
     }
 
     /** The messages before a step that told its node something new, latest first, and one of each type. */
@@ -230,6 +263,24 @@ final class Ranking {
                         .limit(2));
     }
 
+    /** Proposes the line that a program printed when it received one of the more telling messages. */
+    private void showReactions() {
+        List<Step> received = ranked().stream()
+                .filter(step -> step.is(Kind.DELIVER)
+                        && rankOf(step) < POSSIBLE
+                        && complaint.facts.stream().map(complaint::completion).noneMatch(step::coincidesWith))
+                .toList();
+        for (Step message : received) {
+            propose(
+                    rankOf(message) + DIRECT,
+                    steps.at(message.node()).stream()
+                            .filter(step -> step.coincidesWith(message)
+                                    && message.isBefore(step)
+                                    && step.subject() instanceof ProgramObservation.Output)
+                            .limit(1));
+        }
+    }
+
     /** The input that caused a message, and the message that caused this input. A longer chain would only lead into heartbeats. */
     private Stream<Step> causes(Step message) {
         Optional<Step> cause = Optional.of(message).filter(Step::isMessage).flatMap(each -> steps.trigger(each.origin));
@@ -252,13 +303,15 @@ final class Ranking {
                                 values.stream()
                                         .filter(each -> Words.contains(texts.of(message), each))
                                         .toList()))
-                .sorted(Comparator.comparingInt(this::distance))
+                .sorted(Comparator.comparingInt(this::distance).thenComparingLong(this::nanosToNextFact))
                 .toList();
+        propose(LIKELY - NEXT, Steps.firstOfEach(carriers.stream().filter(step -> step.is(Kind.DELIVER)), Step::type));
         propose(
-                LIKELY - NEXT,
-                Steps.firstOfEach(carriers.stream(), message -> List.of(message.type(), message.event.kind())));
-        propose(LIKELY + NEXT, carriers.stream());
-        propose(LIKELY - NEXT, carriers.stream().filter(Step::isDisturbed).limit(2));
+                complaint.isOmission ? DIRECT : LIKELY,
+                carriers.stream()
+                        .filter(step -> step.isDisturbed() || step.is(Kind.SEND))
+                        .limit(1));
+        propose(POSSIBLE - NEXT, carriers.stream());
         if (complaint.isOmission) {
             carriers.stream()
                     .filter(step -> step.is(Kind.DELIVER))
@@ -298,21 +351,36 @@ final class Ranking {
                 .sorted(Step.IN_ORDER)
                 .limit(2)
                 .toList();
-        int rank = values.isEmpty() ? LIKELY : BACKGROUND;
-        propose(rank, retries.stream());
-        propose(
-                rank,
-                retries.stream()
-                        .flatMap(retry -> varied(steps.at(retry.sender()).stream()
-                                        .filter(step -> step.isLost() && retry.origin.isBefore(step)))
-                                .limit(1)));
+        for (Step retry : retries) {
+            List<Step> missed = varied(steps.at(retry.sender()).stream()
+                            .filter(step -> step.isLost() && retry.origin.isBefore(step)))
+                    .limit(1)
+                    .toList();
+            propose(
+                    !values.isEmpty() ? BACKGROUND : missed.isEmpty() ? POSSIBLE : LIKELY - NEXT,
+                    Stream.concat(Stream.of(retry), missed.stream()));
+        }
     }
 
-    /** Messages between the nodes of the complaint come first, then messages to these nodes, and then messages from them. */
+    /** Messages between the central nodes come first, then messages to these nodes, and then messages from them. */
     private int distance(Step message) {
-        return (complaint.nodes.contains(message.receiver()) ? 0 : 2)
-                + (complaint.nodes.contains(message.sender()) ? 0 : 1)
+        return (central.contains(message.receiver()) ? 0 : 2)
+                + (central.contains(message.sender()) ? 0 : 1)
                 + (message.sender().equals(message.receiver()) ? 2 : 0);
+    }
+
+    /** The time from a message to the next fact that its sender or receiver reports, and whose value it carries. */
+    private long nanosToNextFact(Step message) {
+        return complaint.facts.stream()
+                .filter(fact ->
+                        fact.node().equals(message.sender()) || fact.node().equals(message.receiver()))
+                .filter(fact -> values.stream()
+                        .anyMatch(value ->
+                                Words.contains(texts.of(fact), value) && Words.contains(texts.of(message), value)))
+                .mapToLong(fact -> complaint.completion(fact).atNanos() - message.atNanos())
+                .filter(nanos -> nanos >= 0)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Proposes what a node sent and was sent after its last change, and where it still waits. */
@@ -328,8 +396,13 @@ final class Ranking {
                 .toList();
         List<Step> later =
                 steps.at(node).stream().filter(step -> step.atNanos() >= since).toList();
-        propose(rank + NEXT, varied(sent.stream()));
-        propose(rank + NEXT, varied(later.stream().filter(Step::isMessage)));
+        for (List<Step> messages :
+                List.of(sent, later.stream().filter(Step::isMessage).toList())) {
+            propose(
+                    rank + NEXT,
+                    Steps.firstOfEach(varied(messages.stream()), step -> List.of(step.type(), step.isLost())));
+            propose(rank + LIKELY, varied(messages.stream()));
+        }
         propose(rank + LIKELY, varied(Lists.reverse(sent).stream()).limit(2));
         propose(
                 rank + DIRECT,
@@ -389,7 +462,18 @@ final class Ranking {
                 .filter(each -> nodes.contains(each.node()))
                 .limit(2)
                 .map(this::stepOf);
-        propose(LIKELY, latestFirst.filter(step -> complaint.facts.stream().noneMatch(step::coincidesWith)));
+        List<Step> takeovers = latestFirst
+                .filter(step -> complaint.facts.stream().noneMatch(step::coincidesWith))
+                .toList();
+        propose(LIKELY - NEXT, takeovers.stream());
+        // If a node took over between the facts, its election may be the wrong step.
+        takeovers.stream()
+                .filter(step -> complaint.facts.stream().anyMatch(fact -> fact.isBefore(step)))
+                .limit(1)
+                .flatMap(step -> steps.trigger(step).stream())
+                .forEach(vote -> propose(
+                        complaint.nodes.contains(vote.node()) ? LIKELY - NEXT : POSSIBLE,
+                        Stream.concat(causes(vote).limit(1), Stream.of(vote))));
     }
 
     private Step stepOf(FailedRun.Promotion promotion) {
@@ -421,21 +505,24 @@ final class Ranking {
                         .filter(step -> step.is(Kind.CRASH) && (nodes.contains(step.node()) || step.end.isEmpty()))
                         .limit(2));
         if (faults.all.size() <= FEW_FAULTS) {
-            faults.all.forEach(this::showEffect);
+            faults.all.forEach(fault -> showEffect(fault, core));
         }
         for (Step step : ranked()) {
-            faults.causeOf(step).ifPresent(fault -> propose(rankOf(step) + NEXT, fault));
+            faults.causeOf(step)
+                    .ifPresent(fault -> propose(rankOf(step) + (complaint.isOmission ? NEXT : DIRECT), fault));
         }
         ranked().stream().filter(step -> step.is(Kind.CRASH)).forEach(this::showLostState);
     }
 
     /** Proposes a fault, the messages that it disturbed, and any repetition of the request that such a message answered. */
-    private void showEffect(Step fault) {
+    private void showEffect(Step fault, List<Step> core) {
         propose(fault.is(Kind.FAULT) ? POSSIBLE - NEXT : LIKELY, fault);
         List<Step> hit = varied(steps.messages.stream().filter(message -> Faults.hasDisturbed(fault, message)))
                 .limit(2)
                 .toList();
-        int rank = complaint.isOmission || Faults.hitsOneMessage(fault) ? LIKELY - NEXT : POSSIBLE;
+        int rank = complaint.isOmission || Faults.hitsOneMessage(fault)
+                ? LIKELY - NEXT
+                : core.stream().anyMatch(step -> Faults.hasDisturbed(fault, step)) ? BACKGROUND : POSSIBLE - NEXT;
         propose(rank, hit.stream());
         hit.stream()
                 .limit(1)
@@ -462,7 +549,8 @@ final class Ranking {
                 rankOf(crash) + DIRECT,
                 steps.at(crash.node()).stream()
                         .filter(step -> step.atNanos() == restart.timeNanos()
-                                && step.subject() instanceof ProgramObservation.Output)
+                                && step.subject() instanceof ProgramObservation.Output
+                                && complaint.facts.stream().noneMatch(step::coincidesWith))
                         .limit(1)));
     }
 }

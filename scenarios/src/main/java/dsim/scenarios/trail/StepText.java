@@ -32,6 +32,7 @@ final class StepText {
     private final Complaint complaint;
     private final MessageText texts;
     private final List<String> values;
+    private final SenderFields senderFields;
     private final Map<Step, String> narration = new HashMap<>();
 
     StepText(FailedRun run, List<Step> recorded, Complaint complaint, MessageText texts, List<String> values) {
@@ -39,6 +40,7 @@ final class StepText {
         this.complaint = complaint;
         this.texts = texts;
         this.values = values;
+        this.senderFields = new SenderFields(recorded, texts);
         run.scenario().algorithms().forEach(algorithm -> narrate(algorithm, recorded));
     }
 
@@ -66,9 +68,12 @@ final class StepText {
         return Numbers.grouped(nanos / 1e9, 3) + "\u00a0s";
     }
 
-    /** Whether a message can join the row of others: it has the same content and fate, and the same sender or receiver. */
+    /** Whether a step can join a row: a crash that is like the others, or an equal message with the same sender or receiver. */
     boolean fitsInto(List<Step> row, Step next) {
         Step first = row.get(0);
+        if (first.is(Kind.CRASH) && next.is(Kind.CRASH)) {
+            return first.atNanos() == next.atNanos() && crash(first, true).equals(crash(next, true));
+        }
         return first.isMessage()
                 && next.isMessage()
                 && texts.of(first).equals(texts.of(next))
@@ -84,15 +89,30 @@ final class StepText {
     /** Describes one step, or several messages that share a row, in about a given number of characters. */
     String of(List<Step> row, int length) {
         Step first = row.get(0);
-        if (!first.isMessage()) {
+        if (first.is(Kind.CRASH)) {
+            return names(row, Step::node) + crash(first, row.size() == 1);
+        } else if (!first.isMessage()) {
             return MessageText.shortened(sentence(first), length, values);
         }
         String link = names(row, Step::sender) + " -> " + names(row, Step::receiver) + ": ";
         String fate = fate(first);
+        String content = texts.of(first);
+        if (link.length() + content.length() + fate.length() > Trail.WIDTH) {
+            content = senderFields.removeFrom(content);
+        }
         return link
-                + MessageText.shortened(
-                        texts.of(first), Math.max(CONTENT_MIN, length - link.length() - fate.length()), values)
+                + MessageText.shortened(content, Math.max(CONTENT_MIN, length - link.length() - fate.length()), values)
                 + fate;
+    }
+
+    private static String crash(Step crash, boolean isSingular) {
+        String restart = crash.end
+                .map(start -> (isSingular ? ", and restarts at " : ", and restart at ") + time(start.timeNanos()))
+                .orElse("");
+        if (crash.subject() == FaultKind.POWER_LOSS) {
+            return (isSingular ? " loses power" : " lose power") + restart;
+        }
+        return (isSingular ? " crashes" : " crash") + restart;
     }
 
     private static String names(List<Step> row, Function<Step, Address> node) {
@@ -148,10 +168,7 @@ final class StepText {
                 step.subject() instanceof FaultReport.Line line
                         ? run.faultText().apply(line)
                         : texts.of(step);
-            case CRASH ->
-                node
-                        + (step.subject() == FaultKind.POWER_LOSS ? " loses power" : " crashes")
-                        + end.map(at -> ", and restarts at " + at).orElse("");
+
             case PAUSE -> node + " pauses" + end.map(at -> " until " + at).orElse("");
             case START -> node + " starts";
             case PERSIST -> node + " has last saved: " + texts.of(step);

@@ -21,7 +21,7 @@ import java.util.function.ToIntFunction;
 public final class Trail {
 
     /** The characters of a line that remain beside the time, in a terminal with 80 columns. */
-    private static final int WIDTH = 68;
+    static final int WIDTH = 68;
 
     private static final int LONG_MESSAGES = 5;
 

@@ -134,8 +134,7 @@ class RunCommandTest {
 
         assertTrue(
                 out.contains(
-                        " FAILED eventually leader-agreed within 0.01s after crash not true from 2.000 s (crash) to"
-                                + " 2.010 s: p1 (1) follows 3, which does not lead; last change at 2.000 s: p3 crashed"),
+                        " FAILED eventually leader-agreed within 0.01s after crash p1 (1) follows 3, which does not lead. The time allowed began at 2.000 s"),
                 out);
     }
 

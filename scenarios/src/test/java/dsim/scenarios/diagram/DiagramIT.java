@@ -80,6 +80,24 @@ class DiagramIT {
     }
 
     @Test
+    void thePageOfAHuntListsTheTrailAndGoesToARow() throws IOException, InterruptedException {
+        shell.run("hunt", "raft-bug-stale-read", "--no-shrink", "--html", "hunt.html");
+        JsonNode story = new ObjectMapper()
+                .readTree(Files.readString(directory.resolve("hunt.json")))
+                .get("story");
+
+        JsonNode seen = open(
+                "hunt.html",
+                "document.querySelectorAll('.story button').length",
+                "document.querySelector('.trail-table').offsetHeight",
+                "(document.querySelector('.story button').click(), diagrams[0].player.drawn().nanos)");
+
+        assertEquals(story.size(), seen.get(0).asInt());
+        assertEquals(0, seen.get(1).asInt(), "the trail is shown once");
+        assertEquals(story.get(0).get("at").asLong(), seen.get(2).asLong());
+    }
+
+    @Test
     void alignsTwoRunsAtTheirFirstDifference() throws IOException, InterruptedException {
         shell.run("diff", "bully-leader-crash", "--seed", "4", "--change", "network.loss=3%", "--html", "diff.html");
 

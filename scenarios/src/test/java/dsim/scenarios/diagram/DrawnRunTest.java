@@ -33,7 +33,7 @@ class DrawnRunTest {
                 .orThrow());
 
         assertEquals(Optional.of(9_000_000_000L), run.diagram().scene().get("onset"));
-        assertEquals("roles", run.report().document().sections().get(0).key());
+        assertEquals(run.diagram(), run.report().document().sections().get(0));
     }
 
     @Test

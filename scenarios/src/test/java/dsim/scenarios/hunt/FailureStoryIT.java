@@ -48,7 +48,7 @@ class FailureStoryIT {
                 "put A,ok,put B,get,ok B,get,ok A|a read B, and later read the older A",
                 "put A,ok,get,ok None|a wrote A, and later read nothing",
                 "put A,refused,get,ok A|a read A, although that write was refused",
-                "get,ok A|a read A, which nobody had written",
+                "get,ok A|Nobody had written that value",
                 "put A,ok,cas A B,ok true,cas A C,ok true|compare-and-set found the older A"
             })
     void namesTheContradiction(String lines, String sentence) throws IOException {
@@ -72,7 +72,7 @@ class FailureStoryIT {
             nodes: {a: {python: 'a.py id1,id2,id3,id4', watch: [{line: 'id(.)', unique: $1}]}}
             faults: [{at: 2500ms, when: {prints: id}, for: 1s, crash: trigger}]
             expect: [{always: unique}]
-            """).assertSays(1, "1.000 a issues 1 3.000 a crashes for 1 s 4.000 a restarts 5.000 a issues 1");
+            """).assertSays(1, "1.000 a issues 1", "3.000 a crashes, and restarts at 4.000 s 5.000 a issues 1");
 
         lab.dsim("hunt s.yaml --seeds 1 --no-variations --details").assertSays(1, "at: 3.001s", "crash: a");
     }
@@ -85,7 +85,7 @@ class FailureStoryIT {
             nodes: {a: {python: a.py, watch: [{line: 'id(.)', unique: $1}]}}
             faults: [{when: {prints: id}, for: 1s, crash: trigger}]
             expect: [{always: unique}]
-            """).assertSays(1, "0.000 a issues 1 0.000 a crashes for 1 s 1.000 a restarts 1.000 a issues 1");
+            """).assertSays(1, "0.000 a issues 1 0.000 a crashes, and restarts at 1.000 s 1.000 a issues 1");
     }
 
     @Test
@@ -101,8 +101,7 @@ class FailureStoryIT {
                 "s.yaml",
                 "stop: {at: 1s}\nnodes: {a: {python: a.py, start: {at: 1ms}}, b: {python: b.py}}\nexpect: [{finally: {checker: count.py}}]");
 
-        lab.dsim("hunt s.yaml --seeds 1 --no-shrink --details")
-                .assertSays(1, "Data: 1 sent, 1 received, 0 lost", "--debug b");
+        lab.dsim("hunt s.yaml --seeds 1 --no-shrink --details").assertSays(1, "a -> b: Data (3 bytes)", "--debug b");
 
         assertEquals("xxx", Files.readString(lab.directory().resolve("runs")));
     }
@@ -119,7 +118,7 @@ class FailureStoryIT {
                 "stop: {at: 9s}\nnodes: {a: {python: a.py done}, b: {python: b.py}}\n"
                         + "expect: [{finally: {prints: done}}]\nfaults: [" + faults + "]");
 
-        lab.dsim("run s.yaml --brief").assertSays(1, "0.500 a crashes", "5 events of faults", "8.100 b resumes");
+        lab.dsim("run s.yaml --brief").assertSays(1, "0.500 a crashes", "8 other faults");
     }
 
     @Test

@@ -129,7 +129,8 @@ class RunPageIT extends WithVisitor {
         visitor.open("run late.yaml");
 
         visitor.sees("drawn().nanos === 5e9");
-        visitor.sees("$('figure').offsetTop < $('.player').offsetTop");
+        visitor.sees("$('.player').offsetTop < $('figure').offsetTop");
+        visitor.changes("drawn().nanos", () -> visitor.find(".story button").click());
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.algorithms.pickle.PythonText;
 import dsim.fault.FaultReport;
 import dsim.node.Behaviour;
 import dsim.scenarios.model.Group;
@@ -17,6 +18,7 @@ import dsim.sim.socket.Host;
 import dsim.sim.socket.Machine;
 import dsim.sim.socket.Program;
 import dsim.sim.socket.ProgramException;
+import dsim.trace.Payload;
 import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -140,5 +142,18 @@ public final class ProcessPrograms implements Programs {
     @Override
     public void close() {
         run.close();
+    }
+
+    @Override
+    public String wholeText(Payload message) {
+        String shown = message.text();
+        if (!shown.endsWith("...")) {
+            return shown;
+        }
+        String whole = PythonText.line(
+                Content.withWholePickles(message.bytes().toByteArray()).text().strip());
+        // The bytes of a message that the program has described, as with gRPC, give another text.
+        int start = whole.indexOf(shown.substring(0, shown.length() / 2));
+        return start < 0 ? shown : whole.substring(start);
     }
 }

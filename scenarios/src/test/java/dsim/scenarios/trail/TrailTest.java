@@ -1,0 +1,91 @@
+package dsim.scenarios.trail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.testkit.Shell;
+import dsim.trace.MessageTypes;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each scenario plants the cause of its failure, so the events that the trail has to contain are known. */
+class TrailTest {
+
+    private static final String LOST_ANNOUNCEMENT = """
+        stop: {at: 60s}
+        network: {latency: 10ms}
+        nodes: {p: {run: bully, count: 2, params: {bug: no-repeat}}}
+        faults: [{lose: p2->p1 ProbeAnswer#2}, {lose: p2->p1 Coordinator#2}, {lose: p2->p1 Coordinator#3, may-be-idle: true}]
+        expect: [{finally: leader-agreed}]
+        """;
+
+    private static final class Rows implements TraceSink, Trail.Listener {
+        List<Trail.Row> rows = List.of();
+
+        @Override
+        public void on(TraceEvent event) {}
+
+        @Override
+        public void onTrail(List<Trail.Row> trail) {
+            rows = trail;
+        }
+    }
+
+    /** The events of a scenario's trail, each as its kind, its node and the type of its subject. */
+    private static List<String> trailOf(String scenario) {
+        Rows listener = new Rows();
+        ScenarioRun.of(Scenario.parse(scenario), listener);
+        return listener.rows.stream()
+                .flatMap(row -> row.events().stream())
+                .map(event -> event.kind() + " " + event.node().host() + " " + MessageTypes.nameOf(event.subject()))
+                .toList();
+    }
+
+    @Test
+    void showsTheMessageThatANodeStillWaitsFor() {
+        List<String> trail = trailOf(LOST_ANNOUNCEMENT);
+
+        List<String> afterLastChange = trail.subList(trail.lastIndexOf("OBSERVATION p1 ElectionStarted"), trail.size());
+        assertTrue(
+                afterLastChange.containsAll(List.of("SEND p1 Election", "SEND p2 Ok", "SEND p2 Coordinator")),
+                trail.toString());
+    }
+
+    @Test
+    void isTheSameHoweverLongTheRunGoesOnAfterTheFailure() {
+        String scenario = """
+            stop: {at: %s}
+            nodes: {p: {run: bully, count: 4}}
+            faults: [{at: 5s, for: 10s, partition: {blocks: [[p1, p2], [p3, p4]]}}]
+            expect: [{always: at-most-one-leader}]
+            """;
+
+        List<String> trail = trailOf(scenario.formatted("20s"));
+
+        assertTrue(
+                trail.containsAll(List.of(
+                        "OBSERVATION p4 BecameLeader",
+                        "FAULT - Line",
+                        "SEND p2 Election",
+                        "OBSERVATION p2 BecameLeader")),
+                trail.toString());
+        assertEquals(trail, trailOf(scenario.formatted("20000s")));
+    }
+
+    @Test
+    void showsBothElectionsAndTheCrashBetweenThemInAStorm(@TempDir Path directory) {
+        Shell.Said said = Shell.in(directory).run("hunt", "raft-bug-lost-vote", "--storm", "--no-shrink", "--brief");
+
+        List<String> lines = said.out().lines().toList();
+        assertTrue(lines.size() <= 32, said.out());
+        assertTrue(
+                lines.stream().filter(line -> line.contains("isGranted=true")).count() >= 2, said.out());
+        assertTrue(said.out().contains("vote=none"), said.out());
+    }
+}
