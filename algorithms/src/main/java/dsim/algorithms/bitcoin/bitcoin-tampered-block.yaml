@@ -10,7 +10,7 @@ expected: >
   accepts it once: 49 times from another node.
 
 seed: 50
-stop: {at: 1min}
+stop: {done-between: 1min..30min}
 
 network:
   latency: 20ms..120ms
@@ -35,9 +35,10 @@ nodes:
 
 expect:
   - {always: tampered-refused}
-  - {eventually: tips-agree, within: 30s}
+  - {eventually: tips-agree, within: 30s, as-written: true}
   - {at: end, metric: best-blocks, min: 1, max: 1}
   - {at: end, metric: tampered.spread, max: 0}
   - {at: end, metric: blocks.relayed, min: 49, max: 49, as-written: true, says: "Nodes accept a block from another node {value} times."}
+  - {finally: tips-agree}
 
 measure: [tampered.spread, blocks.relayed, hops]

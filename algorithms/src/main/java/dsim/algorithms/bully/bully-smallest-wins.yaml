@@ -8,7 +8,7 @@ expected: >
   after the restart. No node ever follows one that it wins against. The order changes who leads, not the number of messages.
 
 seed: 3
-stop: {at: 25s}
+stop: {done-between: 25s..5min}
 
 network:
   latency: 5ms..20ms
@@ -26,7 +26,8 @@ faults:
 expect:
   - {always: lower-never-leads}
   - {always: at-most-one-leader}
-  - {eventually: leader-agreed, within: 6s, after: crash}
-  - {eventually: leader-agreed, within: 6s, after: restart}
+  - {eventually: leader-agreed, within: 6s, after: crash, as-written: true}
+  - {eventually: leader-agreed, within: 6s, after: restart, as-written: true}
+  - {finally: leader-agreed}
 
 measure: [election.messages, election.duration, election.count]

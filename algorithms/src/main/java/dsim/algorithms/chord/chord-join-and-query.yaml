@@ -5,7 +5,7 @@ expected: >
   Yes. A newcomer finds its place through the first node and takes over the keys before it, so every key is found at its owner.
   The ring is in order when all have joined.
 
-stop: {at: 60s}
+stop: {done-between: 60s..1h}
 network: {latency: 5ms..20ms}
 
 nodes:
@@ -14,11 +14,11 @@ nodes:
 workload:
   - {at: 11700ms, do: put, node: n1, key: tomfarris/25138611948, value: Farris}
   - {at: 11800ms, do: put, node: n2, key: breezyreid/25239281951, value: Reid}
-  - {at: 11900ms, do: put, node: n3, key: steveramsey/25237251970, value: Ramsey}
-  - {at: 50s, do: get, node: n9, key: tomfarris/25138611948}
-  - {at: 51s, do: remove, node: n8, key: breezyreid/25239281951}
-  - {at: 52s, do: get, node: n7, key: breezyreid/25239281951}
-  - {at: 53s, do: get, node: n6, key: steveramsey/25237251970}
+  - {at: 11900ms, do: put, node: n3, else: n2, key: steveramsey/25237251970, value: Ramsey}
+  - {at: 50s, do: get, node: n9, else: n2, key: tomfarris/25138611948}
+  - {at: 51s, do: remove, node: n8, else: n1, key: breezyreid/25239281951}
+  - {at: 52s, do: get, node: n7, else: n2, key: breezyreid/25239281951}
+  - {at: 53s, do: get, node: n6, else: n1, key: steveramsey/25237251970}
 
 expect:
   - {finally: ordered-ring}

@@ -4,7 +4,7 @@ question: In the ring of the paper (Stoica et al. 2003), with 6 bits and ten mem
 expected: >
   Member 8 (n2) asks its finger 42 (n7), then 51 (n9), whose successor 56 (n10) owns 54: two members before the owner.
 
-stop: {at: 2s}
+stop: {done-between: 2s..1min}
 network: {latency: 10ms}
 
 nodes:

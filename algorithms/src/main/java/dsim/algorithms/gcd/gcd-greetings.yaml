@@ -17,7 +17,7 @@ nodes:
   late: {run: gcd-member, params: {answers-after: 1.6s}}
   silent: {run: gcd-member, params: {answers-after: never}}
   dead: {run: gcd-member}
-  g: {run: gcd, params: {listed: [m1, m2, late, silent, dead], lab: "1"}}
+  g: {run: gcd, params: {listed: [m, late, silent, dead], lab: "1"}}
   client: {run: gcd-client, params: {gcd: g}, start: {at: 1s}}
 
 faults:
@@ -26,5 +26,6 @@ faults:
 expect:
   - {at: end, metric: messages.sent, min: 10, max: 10, as-written: true}
   - {at: end, metric: greetings.failed, min: 3, max: 3, as-written: true}
+  - {at: end, metric: greetings.failed, min: 1}
 
 measure: [messages.by-type]

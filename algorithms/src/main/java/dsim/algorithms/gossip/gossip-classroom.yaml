@@ -6,7 +6,7 @@ expected: >
   crash after 28 s to 41 s. The first report removes the peer from the lists of the seeds, whose degrees are then correct again.
 
 seed: 7
-stop: {at: 120s}
+stop: {done-between: 120s..30min}
 
 network: {latency: 5ms..50ms}
 
@@ -21,9 +21,11 @@ expect:
   - {always: no-duplicate-delivery}
   - {always: no-false-deaths}
   - {eventually: everyone-heard}
-  - {eventually: dead-reported, within: 41.1s, after: crash,
+  - {eventually: dead-reported, within: 41.1s, after: crash, as-written: true,
      says: "A seed removes the crashed peer within {value}."}
-  - {eventually: seeds-know, within: 46.2s, after: crash}
+  - {eventually: seeds-know, within: 46.2s, after: crash, as-written: true}
   - {at: end, metric: gossip.coverage, min: 100%}
   - {at: end, metric: gossip.detection, min: 28s, max: 41.1s, as-written: true}
   - {at: end, metric: seeds.wrong-degrees, max: 0}
+  - {finally: dead-reported}
+  - {finally: seeds-know}

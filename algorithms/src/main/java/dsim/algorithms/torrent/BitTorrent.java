@@ -23,6 +23,7 @@ import dsim.algorithms.torrent.metrics.NoPieceLost;
 import dsim.algorithms.torrent.metrics.SwarmTheory;
 import dsim.algorithms.torrent.metrics.ThroughputTable;
 import dsim.algorithms.torrent.metrics.TransferAppearances;
+import dsim.algorithms.torrent.metrics.UploadLimits;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
@@ -100,6 +101,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
                 .appearances(run -> TransferAppearances.ofSwarm(run.nodes()))
                 .with(peer -> measured(peer, "peers", Distribution::ofSwarm))
+                .report("upload-limits", UploadLimits::new)
                 .metric(DOWNLOADS.metric(
                         "swarm.downloading",
                         COUNT,

@@ -5,7 +5,7 @@ expected: >
   The server has to send 20 copies: 20 F/u_s = 268 s. Peers add their own uplinks: at least 20 F/(u_s + 20 u) = 89 s. They need up to
   40 % more than that, since at first they have little to exchange.
 
-stop: {at: 300s}
+stop: {done-between: 300s..24h}
 
 network: {latency: 20ms, tcp: simple}   # like the formulas, without the headers and windows of TCP
 
@@ -24,5 +24,7 @@ nodes:
 expect:
   - {always: clients-within-bandwidth}
   - {always: peers-within-bandwidth}
-  - {eventually: peers-complete, within: 125s, says: "All peers have the file after {value}."}
-  - {eventually: clients-complete, within: 275s, says: "All clients of the server have the file after {value}."}
+  - {eventually: peers-complete, within: 125s, as-written: true}
+  - {eventually: clients-complete, within: 275s, as-written: true}
+  - {eventually: peers-complete, says: "All peers have the file after {value}."}
+  - {eventually: clients-complete, says: "All clients of the server have the file after {value}."}

@@ -175,12 +175,12 @@ final class ScenarioTree {
         }
     }
 
-    /** A run ends {@code at} a time or {@code when} it is quiescent, so an override of one replaces the other. */
+    /** A run has one end, so an override of one of these keys replaces the others. */
     private static void keepOneEnd(String path, Tree.Mapping scenario) {
         if (scenario.value("stop").orElse(null) instanceof Tree.Mapping stop
-                && stop.value("at").isPresent()
-                && stop.value("when").isPresent()
-                && ENDS.stream().anyMatch(end -> path.equals("stop." + end))) {
+                && ENDS.stream()
+                        .anyMatch(end ->
+                                path.equals("stop." + end) && stop.value(end).isPresent())) {
             ENDS.stream().filter(end -> !path.equals("stop." + end)).forEach(stop::remove);
         }
     }

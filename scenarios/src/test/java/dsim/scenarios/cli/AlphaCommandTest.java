@@ -120,8 +120,9 @@ class AlphaCommandTest {
 
         assertTrue(text.substring(0, text.indexOf("evenly spread")).contains("does not hold"), text);
         assertEquals(text.indexOf("does not hold"), text.lastIndexOf("does not hold"));
-        assertTrue(page.substring(0, page.indexOf("</svg>")).contains("degree x"));
-        assertFalse(page.contains("peers N"), "a chart by size needs two sizes");
+        assertTrue(page.substring(0, page.indexOf("</svg>")).contains("claimed"));
+        assertTrue(page.substring(0, page.indexOf("<details>")).contains("degree x"));
+        assertFalse(page.substring(0, page.indexOf("<details>")).contains("<table>"));
     }
 
     @Test

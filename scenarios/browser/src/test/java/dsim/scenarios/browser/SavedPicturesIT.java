@@ -37,6 +37,7 @@ class SavedPicturesIT extends WithVisitor {
             })
     void everyChartFitsAPhoneAndIsSavedWhole(String command) throws IOException, InterruptedException {
         visitor.open(command);
+        visitor.all("body > details > summary").forEach(WebElement::click);
         visitor.resize(375);
         visitor.sees("document.documentElement.scrollWidth <= 375");
         visitor.sees(HAS_WHOLE_TEXTS);

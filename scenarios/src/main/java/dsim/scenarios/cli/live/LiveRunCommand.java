@@ -79,8 +79,8 @@ public final class LiveRunCommand implements Callable<Integer> {
             session.suggest(console.call().with(argumentsAsPlanned()));
         }
         return session.overrides(OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()))
-                .note(ignored(scenario)
-                        + reading.setAside().sentence().map(line -> " " + line).orElse(""))
+                .note(ignored(scenario))
+                .setAside(reading.setAside())
                 .usersChecksWithout(unchecked)
                 .run(plan, atMost);
     }

@@ -28,6 +28,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.live.Misunderstandings.Alternatives;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveResult;
@@ -61,6 +62,7 @@ final class LiveSession {
     private Supplier<Optional<Command>> partner = Optional::empty;
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
     private ImmutableList<String> unchecked = ImmutableList.of();
+    private SetAside setAside = SetAside.NONE;
     private boolean hasUsersChecks;
     private Optional<Command> next = Optional.empty();
     private LiveObserver observer = event -> {};
@@ -112,6 +114,12 @@ final class LiveSession {
     LiveSession usersChecksWithout(ImmutableList<String> checks) {
         hasUsersChecks = true;
         unchecked = checks;
+        return this;
+    }
+
+    /** Names the checks that no longer apply, because the scenario was changed. */
+    LiveSession setAside(SetAside checks) {
+        setAside = checks;
         return this;
     }
 
@@ -178,7 +186,8 @@ final class LiveSession {
             }
             Document report = plan.namingLeftOutFaults(
                     report(result, wallMillis, diagram, failure, interruption), run.scenario());
-            int exitCode = print(with(recorder, peers.addTo(report, result.run().virtualNanos())));
+            int exitCode = print(with(
+                    recorder, peers.addTo(setAside.addTo(report), result.run().virtualNanos())));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());

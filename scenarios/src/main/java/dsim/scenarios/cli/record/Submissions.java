@@ -25,6 +25,7 @@ import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
@@ -232,11 +233,22 @@ public final class Submissions {
         return wanted.map(tree -> TreeDifference.first(
                         compared(run.reading(), !isOtherEdition, run.stored()).orElseThrow(), tree))
                 .orElse(Optional.of("the seed '" + seed + "' is invalid"))
+                .filter(difference -> !isOtherEdition || !passesWithSameEvents(run, seed))
                 .map(difference -> "another scenario: " + difference
                         + (isOtherEdition
                                 ? "; compare the one shipped with "
                                         + run.stored().origin()
                                 : ""));
+    }
+
+    /** A later release may write a shipped scenario differently. The record still counts if today's file gives the same run, and passes. */
+    private boolean passesWithSameEvents(RecordedRun run, String seed) {
+        return read(Optional.of(seed))
+                .scenario()
+                .map(ScenarioRun::evaluate)
+                .filter(today -> today.outcome() == Status.PASS
+                        && today.digest().equals(run.stored().fields().get("digest")))
+                .isPresent();
     }
 
     /** A scenario without what may differ between users and releases. */

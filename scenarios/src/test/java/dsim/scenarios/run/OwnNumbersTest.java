@@ -1,0 +1,97 @@
+package dsim.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import dsim.scenarios.testkit.Shell;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** The scenarios and studies of the labs work with other numbers than the manual's. */
+class OwnNumbersTest {
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private JsonNode report(String command) {
+        Shell.Said said = Shell.in(directory)
+                .run(Splitter.on(' ').splitToList(command + " --json").toArray(String[]::new));
+        assertFalse(said.out().isEmpty(), said.err());
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    private JsonNode run(String scenario, String changes) {
+        return report("run " + scenario + " --set " + changes.replace(" ", " --set "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        uppercase-datagram-lost        | network.latency=300ms nodes.lucky.count=3 nodes.unlucky.count=2
+        gcd-greetings                  | nodes.m.count=6 nodes.late.params.answers-after=1s
+        bully-smallest-wins            | nodes.student.count=30 nodes.student.identity.days=1..5
+        bully-smallest-wins            | nodes.student.count=3 network.latency=200ms
+        arbitrage-three-step-loops     | nodes.d.count=1 network.loss=30% nodes.feed.params.cycle=4
+        chord-join-and-query           | nodes.n.count=30
+        chord-join-and-query           | nodes.n.count=4
+        chord-paper-ring               | nodes.n.count=4 nodes.n.params.ids=[3,17,40,60] workload[0].key=9 network.latency=200ms
+        chord-paper-ring               | nodes.n.count=3 nodes.n.params.bits=3 nodes.n.params.ids=[0,1,3] workload[0].key=6
+        bitcoin-tampered-block         | nodes.p.count=8 network.latency=1s
+        gossip-classroom               | nodes.peer.count=5 nodes.seed.count=5 network.latency=300ms
+        gossip-classroom               | nodes.peer.count=14 nodes.peer.start.every=9s
+        gossip-classroom               | nodes.peer.count=20 nodes.peer.start.every=7s
+        berkeley-four-production-lines | nodes.kmc.clock.offset=3h nodes.mit.clock.offset=-17min network.latency=5ms..200ms
+        torrent-server-against-peers   | nodes.client.count=24 nodes.peer.count=3
+        torrent-server-against-peers   | nodes.server.up.rate=1Mbit/s nodes.peer.count=4 nodes.peer.down.rate=300kbit/s
+        """)
+    void aChangedLabPassesChecks(String scenario, String changes) {
+        JsonNode report = run(scenario, changes);
+
+        assertEquals(
+                "pass", report.get("verdict").asString(), report.get("answer").toString());
+        assertFalse(report.get("checks").isEmpty());
+    }
+
+    /** The server needs 24 × 13.4 s = 322 s. */
+    @ParameterizedTest
+    @CsvSource({"done-between=100s..1h, 400, pass", "done-between=100s..250s, 250, fail", "at=100s, 100, fail"})
+    void aRunGoesOnUntilItIsDoneOrOutOfTime(String stop, long seconds, String verdict) {
+        JsonNode report = run("torrent-server-against-peers", "nodes.client.count=24 nodes.peer.count=2 stop." + stop);
+
+        assertEquals(verdict, report.get("verdict").asString());
+        assertEquals(seconds * 1_000_000_000, report.get("virtualNanos").asLong());
+    }
+
+    /** 20 copies of 15 Gbit take 10,000 s at 30 Mbit/s, and 8,333 s at 30 + 20 × 0.3 Mbit/s. */
+    @Test
+    void theStudyOfDistributionTakesTheNumbersOfAnExercise() {
+        JsonNode runs = report("measure distribution --sizes 20 --runs 1 --file-size 1875MB --server-up 30Mbit/s"
+                        + " --peer-up 300kbit/s --peer-down 2Mbit/s")
+                .get("runs");
+
+        assertEquals(10_000, runs.get(0).get("boundSeconds").asDouble(), 1);
+        assertEquals(10_000, runs.get(0).get("seconds").asDouble(), 200);
+        assertEquals(8333, runs.get(1).get("boundSeconds").asDouble(), 1);
+        assertTrue(runs.get(1).get("seconds").asDouble() > 8333);
+    }
+
+    @Test
+    void theClientGreetsAllMembersOfALargerGroup() {
+        assertTrue(
+                run("gcd-greetings", "nodes.m.count=6").get("answer").toString().contains("6 of 9"));
+    }
+
+    @Test
+    void aFasterUplinkPointsToTheLimitThatKeepsItIdle() {
+        assertTrue(run("torrent-server-against-peers", "nodes.peer.count=2 nodes.peer.up.rate=4Mbit/s")
+                .get("answer")
+                .toString()
+                .contains("nodes.peer.params.upload-limit"));
+    }
+}
