@@ -55,7 +55,7 @@ function createNavigation(view, on) {
   /** Shows the trail. If it spans too many events to be read, this shows the part with most of its rows, and of these the latest. */
   function openTrail() {
     const events = [...view.run.inTrail].sort((a, b) => a - b), span = view.width - view.left;
-    const part = events.map(last => events.filter(event => event <= last && event >= last - span / 2))
+    const part = events.map(last => events.filter(event => event <= last && event >= last - span / 4))
         .reduce((best, next) => next.length >= best.length ? next : best);
     const from = position(part[0]), to = position(part.at(-1)), margin = Math.max(3, (to - from) / 12);
     setRange(from - margin, to + 2 * margin);

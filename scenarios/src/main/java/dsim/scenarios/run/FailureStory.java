@@ -13,6 +13,7 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.print.PlainText;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.trail.FailedRun;
 import dsim.scenarios.trail.Trail;
@@ -72,20 +73,25 @@ public final class FailureStory {
         return new FailedRun(
                 result.scenario(),
                 failure,
-                failure.name().equals(ScenarioRun.NO_ACTOR_THROWS),
-                isOfChecker(result, failure),
+                sourceOf(result, failure),
                 result.ledger(),
                 promotions,
                 new FaultText(result.scenario())::inStory,
                 EventText::readable);
     }
 
-    private static boolean isOfChecker(RunResult result, Verdict failure) {
-        return result.scenario().claims().stream()
+    private static FailedRun.Source sourceOf(RunResult result, Verdict failure) {
+        Optional<ExpectationSpec> claim = result.scenario().claims().stream()
                 .skip(result.verdicts().indexOf(failure))
-                .findFirst()
-                .flatMap(Checker::of)
-                .isPresent();
+                .findFirst();
+        if (claim.flatMap(Checker::of).isPresent()) {
+            return FailedRun.Source.CHECKER;
+        } else if (claim.filter(ExpectationSpec.AtEnd.class::isInstance).isPresent()) {
+            return FailedRun.Source.METRIC;
+        }
+        return failure.name().equals(ScenarioRun.NO_ACTOR_THROWS)
+                ? FailedRun.Source.EXCEPTION
+                : FailedRun.Source.CONDITION;
     }
 
     private static Answer shortForm(Verdict failure, Trail trail) {

@@ -1,5 +1,6 @@
 package dsim.scenarios.trail;
 
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
 import dsim.check.Operation;
@@ -8,6 +9,7 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +56,7 @@ final class Complaint {
         String explanation = run.readable().apply(failure.explanation());
         List<String> words = Words.of(explanation);
         Optional<Step> wrongStep = wrongStep(run);
-        isException = run.isException()
+        isException = run.source() == FailedRun.Source.EXCEPTION
                 || wrongStep
                         .filter(step -> step.subject() instanceof ProgramObservation.Raised)
                         .isPresent();
@@ -74,37 +76,48 @@ final class Complaint {
 
         List<Step> found = new ArrayList<>(operations.keySet());
         failure.facts().forEach(fact -> found.add(steps.of(fact)));
-        if (run.isOfChecker()) {
-            for (Address node : named.isEmpty() ? likelyNodes() : named) {
-                mostMentioned(steps.at(node).reverse().stream()
-                                .filter(step -> step.subject() instanceof ProgramObservation.Output))
-                        .ifPresent(found::add);
-            }
-            found.stream()
-                    .findFirst()
-                    .flatMap(this::counterpart)
-                    .filter(line -> !found.contains(line))
-                    .ifPresent(found::add);
+        if (run.source() == FailedRun.Source.CHECKER) {
+            found.addAll(mentionedLines(named));
         }
         isOmission = found.size() < 2 && wrongStep.isEmpty();
-        if (found.isEmpty()) {
-            wrongStep.ifPresent(found::add);
-            wrongStep.flatMap(this::counterpart).ifPresent(found::add);
-            for (Address node : named.isEmpty() && found.isEmpty() ? likelyNodes() : named) {
-                if (found.stream().noneMatch(step -> step.node().equals(node)) && !isException) {
-                    lastChange(node).ifPresent(found::add);
-                }
-            }
+        if (found.isEmpty() && run.source() != FailedRun.Source.METRIC) {
+            found.addAll(inPlaceOfFacts(wrongStep, named));
         }
         facts = found.stream().sorted(Step.IN_ORDER.reversed()).toList();
-        nodes = Stream.concat(named.stream(), facts.stream().map(Step::node))
+        nodes = Stream.concat(named.stream(), found.stream().map(Step::node))
                 .distinct()
                 .toList();
     }
 
+    /** For each node, the line that best matches a checker's message, and an earlier line that the first may contradict. */
+    private List<Step> mentionedLines(List<Address> named) {
+        List<Step> lines = (named.isEmpty() ? likelyNodes() : named)
+                .stream()
+                        .flatMap(node -> mostMentioned(steps.at(node).reverse().stream()
+                                        .filter(step -> step.subject() instanceof ProgramObservation.Output))
+                                .stream())
+                        .toList();
+        return Stream.concat(lines.stream(), lines.stream().limit(1).flatMap(line -> counterpart(line).stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** The wrong step with its counterpart, and the last changes of the other nodes. */
+    private List<Step> inPlaceOfFacts(Optional<Step> wrongStep, List<Address> named) {
+        List<Step> found = new ArrayList<>();
+        wrongStep.ifPresent(found::add);
+        wrongStep.flatMap(this::counterpart).ifPresent(found::add);
+        for (Address node : named.isEmpty() && found.isEmpty() ? likelyNodes() : named) {
+            if (!isException && found.stream().noneMatch(step -> step.node().equals(node))) {
+                lastChange(node).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
     /** The step at which the check failed, unless it failed at a deadline or at the end of the run. */
     private Optional<Step> wrongStep(FailedRun run) {
-        if (run.isException()) {
+        if (run.source() == FailedRun.Source.EXCEPTION) {
             return Optional.of(new Step(
                     new TraceEvent().set(Kind.OBSERVATION, failure.atNanos(), failure.node(), failure),
                     Long.MAX_VALUE));
@@ -136,17 +149,35 @@ final class Complaint {
                 .sum();
     }
 
-    /** If the check names no node: the node that has last reported a mentioned value, or else the nodes that changed last. */
+    /**
+     * The nodes to look at if the check names none. That is the node that has last reported a mentioned value. Otherwise, they are the
+     * running node that has been silent for the longest time, since it may have been left behind, and the running node that reported last.
+     */
     private List<Address> likelyNodes() {
-        List<Step> reports =
-                steps.all.reverse().stream().filter(Complaint::isReport).toList();
-        return mostMentioned(reports.stream())
-                .map(step -> List.of(step.node()))
-                .orElseGet(() -> reports.stream()
-                        .map(Step::node)
-                        .distinct()
-                        .limit(NODES_MAX)
-                        .toList());
+        Optional<Step> match = mostMentioned(steps.all.reverse().stream().filter(Complaint::isReport))
+                .filter(step -> mentions(step) > 2);
+        Map<Address, Long> lastReportNanos = new LinkedHashMap<>();
+        for (Step step : steps.all) {
+            if (step.is(Kind.CRASH) || step.subject() instanceof ProgramObservation.Exited) {
+                lastReportNanos.remove(step.node());
+            } else if (step.is(Kind.START) || isReport(step)) {
+                lastReportNanos.put(step.node(), step.atNanos());
+            }
+        }
+        if (match.isPresent() || lastReportNanos.isEmpty()) {
+            return match
+                    .or(() -> steps.all.reverse().stream()
+                            .filter(Complaint::isReport)
+                            .findFirst())
+                    .stream()
+                    .map(Step::node)
+                    .toList();
+        }
+        List<Address> running = lastReportNanos.keySet().stream()
+                .sorted(Comparator.<Address>comparingLong(node -> lastReportNanos.getOrDefault(node, 0L))
+                        .thenComparingInt(node -> steps.sentBy(node).size()))
+                .toList();
+        return Stream.of(running.get(0), Iterables.getLast(running)).distinct().toList();
     }
 
     /** Whether a step is a line of a program, or an observation of an actor other than a client's operation. */

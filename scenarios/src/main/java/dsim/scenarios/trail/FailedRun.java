@@ -12,8 +12,7 @@ import java.util.function.UnaryOperator;
  * What a {@link Trail} needs to know about a run, apart from its events.
  *
  * @param failure the check that failed first
- * @param isException whether the failure is an exception that ended the run
- * @param isOfChecker whether a user's checker has found the failure
+ * @param source what has found the failure
  * @param promotions the moments at which nodes took a role, oldest first
  * @param faultText describes a fault
  * @param readable rewrites the text of an actor's message or observation for people
@@ -21,12 +20,22 @@ import java.util.function.UnaryOperator;
 public record FailedRun(
         Scenario scenario,
         Verdict failure,
-        boolean isException,
-        boolean isOfChecker,
+        Source source,
         FaultReport faults,
         List<Promotion> promotions,
         Function<FaultReport.Line, String> faultText,
         UnaryOperator<String> readable) {
+
+    /** The kinds of checks whose trails start in different ways. */
+    public enum Source {
+        CONDITION,
+        /** An actor's exception has ended the run. */
+        EXCEPTION,
+        /** A user's checker has objected, perhaps with nothing but a message. */
+        CHECKER,
+        /** A metric of the whole run is out of its bounds, so no single step is to blame. */
+        METRIC
+    }
 
     /** A node takes a role, such as {@code leader}. */
     public record Promotion(long atNanos, Address node, String role) {}

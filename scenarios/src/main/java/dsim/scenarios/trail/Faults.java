@@ -22,7 +22,10 @@ final class Faults {
     /** A step for each fault of the network or of a clock, and for each crash or pause of a node, oldest first. */
     final ImmutableList<Step> all;
 
+    private final long failureNanos;
+
     Faults(FailedRun run, Steps steps) {
+        failureNanos = run.failure().atNanos();
         Stream<Step> ofNetwork = run.faults().lines().stream()
                 .filter(line -> line.affected() > 0
                         && line.firedAtNanos().orElse(0) <= run.failure().atNanos())
@@ -31,6 +34,18 @@ final class Faults {
         all = Stream.concat(ofNetwork, steps.all.stream().filter(step -> step.is(Kind.CRASH) || step.is(Kind.PAUSE)))
                 .sorted(Step.IN_ORDER)
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The faults that were not over when the check failed, latest first. */
+    Stream<Step> lasting() {
+        return all.reverse().stream()
+                .filter(fault -> fault.subject() instanceof FaultReport.Line line
+                        ? !hitsOneMessage(fault)
+                                && line.entry()
+                                        .lasting()
+                                        .filter(time -> fault.atNanos() + time.toNanos() < failureNanos)
+                                        .isEmpty()
+                        : fault.end.isEmpty());
     }
 
     private static FaultKind kindOf(FaultReport.Line line) {

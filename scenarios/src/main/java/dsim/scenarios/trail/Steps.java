@@ -201,4 +201,12 @@ final class Steps {
         steps.forEachOrdered(step -> first.putIfAbsent(key.apply(step), step));
         return first.values().stream();
     }
+
+    /** The input that caused a message, and the message that caused this input. A longer chain would only lead into heartbeats. */
+    Stream<Step> causes(Step message) {
+        Optional<Step> cause = Optional.of(message).filter(Step::isMessage).flatMap(each -> trigger(each.origin));
+        return Stream.concat(
+                cause.stream(),
+                cause.filter(Step::isMessage).flatMap(each -> trigger(each.origin)).filter(Step::isMessage).stream());
+    }
 }

@@ -64,7 +64,25 @@ public final class Trail {
         faults = new Faults(run, steps);
         List<String> values = QuotedValues.of(complaint, steps, texts);
         text = new StepText(run, recorded, complaint, texts, values);
-        ranking = new Ranking(steps, complaint, faults, texts, values, run.promotions());
+        ranking = new Ranking(steps, complaint);
+        applyRules(texts, values, run.promotions());
+    }
+
+    private void applyRules(MessageText texts, List<String> values, List<FailedRun.Promotion> promotions) {
+        FactRules ofFacts = new FactRules(ranking, steps, complaint, texts, values);
+        ofFacts.showFacts();
+        values.forEach(new ValueRules(ranking, steps, complaint, texts, values)::follow);
+        if (complaint.isOmission) {
+            new OmissionRules(ranking, steps, complaint, values).showOmission();
+        }
+
+        List<Step> core = ranking.core();
+        FaultRules ofFaults = new FaultRules(ranking, steps, complaint, faults);
+        ofFaults.showDisturbances(core);
+        ofFaults.showRoles(core, promotions);
+        ofFaults.showFaults(core);
+        ofFacts.showRemarks(core);
+        ofFacts.showReactions();
     }
 
     /** Says in a sentence why the quoted operations are not linearizable, if they follow a well-known pattern. */

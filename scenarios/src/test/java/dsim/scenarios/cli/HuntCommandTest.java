@@ -114,7 +114,7 @@ class HuntCommandTest {
 
         assertTrue(
                 Pattern.compile(
-                                "\\d BecameLeader\\[term=4].*\\d crash\\n.*\\d >n2 Vote#2 term=4.* BecameLeader\\[term=4]",
+                                "n1 leads term 4.*n1 crashes.*n1 -> n2: Vote term=4 isGranted=true.*n2 leads term 4",
                                 Pattern.DOTALL)
                         .matcher(found)
                         .find(),
