@@ -9,7 +9,6 @@ import static dsim.scenarios.trail.Ranking.POSSIBLE;
 import static dsim.scenarios.trail.Ranking.PROPOSALS_MAX;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.check.Operation;
 import dsim.check.Property;
@@ -120,13 +119,16 @@ final class FactRules {
                         .flatMap(answer -> Stream.of(request, answer)));
     }
 
-    /** The messages before a step that told its node something new, latest first, and one of each type. */
+    /** The last messages before a step that told its node something new, latest first, and one of each type. */
     private Stream<Step> newsBefore(Step step) {
         List<Step> news = Steps.firstOfEach(
                         steps.at(step.node()).stream().filter(each -> each.is(Kind.DELIVER) && each.isBefore(step)),
                         texts::of)
                 .toList();
-        return Steps.firstOfEach(Lists.reverse(news).stream().limit(PROPOSALS_MAX), Step::type)
+        Stream<Step> recent = steps.before(step.node(), step)
+                .filter(each -> each.is(Kind.DELIVER))
+                .limit(PROPOSALS_MAX);
+        return Steps.firstOfEach(recent.filter(news::contains), Step::type)
                 .filter(each -> each.repetitions < PROPOSALS_MAX);
     }
 
