@@ -154,6 +154,11 @@ public final class Algorithm<C extends Record, M, T> {
         return assumptions;
     }
 
+    /** Returns the faults that a group tolerates, given its configuration and the number of all nodes that run this algorithm. */
+    public Tolerance tolerance(Record group, int nodes) {
+        return parts.tolerance.apply(parts.config.cast(group), nodes);
+    }
+
     /** Returns the declared corrections of this algorithm, the oldest first. */
     public ImmutableList<Revision> revisions() {
         return revisions;
@@ -301,6 +306,7 @@ public final class Algorithm<C extends Record, M, T> {
         private Optional<Linearizable.Model> history = Optional.empty();
         private boolean isListening = true;
         private boolean isServer;
+        private BiFunction<C, Integer, Tolerance> tolerance = (group, nodes) -> Tolerance.ALL;
         private BiFunction<C, Integer, Optional<String>> problem = (group, nodes) -> Optional.empty();
         private BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> theory =
                 (run, shared) -> ImmutableList::of;
@@ -361,6 +367,12 @@ public final class Algorithm<C extends Record, M, T> {
          */
         public Builder<C, M, T> assumes(String statement) {
             assumptions.add(statement);
+            return this;
+        }
+
+        /** Declares the faults that the algorithm survives. They may depend on the configuration, and on the number of its nodes. */
+        public Builder<C, M, T> tolerates(BiFunction<C, Integer, Tolerance> byConfigAndNodes) {
+            tolerance = byConfigAndNodes;
             return this;
         }
 

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +38,16 @@ public final class Eventually implements Expectation {
     private final Trigger after;
     private final ImmutableSet<TraceEvent.Kind> kinds;
 
-    /** When the calm begins. */
+    /** When the calm begins, or when the random faults are over. */
     private long fromNanos;
+
+    /** The time of the last trigger before {@link #fromNanos}; negative if there was none. */
+    private long earlyTriggerNanos = -1;
+
+    private BiPredicate<Long, Long> isDisturbed = (trigger, deadline) -> false;
+
+    /** The beginning of the oldest disturbed deadline that has expired, and that the condition has not met since. */
+    private OptionalLong extended = OptionalLong.empty();
 
     private long nowNanos;
     private boolean hasBegun;
@@ -94,6 +104,7 @@ public final class Eventually implements Expectation {
             fromNanos = Math.max(fromNanos, overAtNanos);
             hasBegun = false;
             pending.clear();
+            extended = OptionalLong.empty();
             triggers = 0;
             met = 0;
             longestNanos = -1;
@@ -105,13 +116,36 @@ public final class Eventually implements Expectation {
         }
     }
 
+    /**
+     * Lets no deadline begin before the random faults are over. Call this before the first event.
+     *
+     * @param isDisturbed gets the times of a trigger and of its expired deadline, and says whether the deadline was moved into other
+     *     faults. The condition then has time until the end of the run
+     */
+    public void moveDeadlines(long overAtNanos, BiPredicate<Long, Long> isDisturbed) {
+        this.isDisturbed = isDisturbed;
+        if (!after.isCalm()) {
+            fromNanos = overAtNanos;
+            hasBegun = false;
+            earlyTriggerNanos = after.isStartOfRun() ? 0 : -1;
+            pending.clear();
+            triggers = 0;
+        }
+    }
+
     /** Begins the calm after all events of its first instant. */
     private void beginCalm(long timeNanos) {
         if (!hasBegun && timeNanos > fromNanos) {
             hasBegun = true;
             nowNanos = Math.max(nowNanos, fromNanos); // the calm may begin without an event
-            triggered(fromNanos);
+            if (hasDeadlineFromCalm()) {
+                triggered(fromNanos);
+            }
         }
+    }
+
+    private boolean hasDeadlineFromCalm() {
+        return after.isCalm() || earlyTriggerNanos >= 0;
     }
 
     private void triggered(long atNanos) {
@@ -123,6 +157,9 @@ public final class Eventually implements Expectation {
     public void on(TraceEvent event) {
         advance(event.timeNanos());
         condition.on(event);
+        if (!hasBegun && !after.isCalm() && after.isAt(event)) {
+            earlyTriggerNanos = event.timeNanos();
+        }
         if (missed != null || !hasBegun) {
             return;
         }
@@ -132,19 +169,24 @@ public final class Eventually implements Expectation {
             }
             triggered(event.timeNanos());
         }
-        if (!pending.isEmpty() && STATE_CHANGES.contains(event.kind()) && !condition.holds()) {
+        if ((!pending.isEmpty() || extended.isPresent())
+                && STATE_CHANGES.contains(event.kind())
+                && !condition.holds()) {
             keepCause(event);
         }
     }
 
     /** Evaluates the condition after all events of an instant. */
     private void evaluate() {
+        if (extended.isPresent() && condition.holds()) {
+            resumeExtended();
+        }
         if (pending.isEmpty() || !condition.holds()) {
             return;
         }
         if (condition.isVacuous()) {
             if (!leavesOutNodes()
-                    && !after.isStartOfRun()
+                    && (!after.isStartOfRun() || hasDeadlineFromCalm())
                     && (trivial == null || trivial.atNanos() < pending.getLast())) {
                 trivial = undecided(nowNanos);
             }
@@ -158,6 +200,11 @@ public final class Eventually implements Expectation {
         met += pending.size();
         pending.clear();
         explanation = "";
+    }
+
+    private void resumeExtended() {
+        pending.addFirst(extended.getAsLong());
+        extended = OptionalLong.empty();
     }
 
     private Verdict undecided(long atNanos) {
@@ -210,7 +257,14 @@ public final class Eventually implements Expectation {
 
     private void checkDeadline(long nowNanos) {
         while (missed == null && !pending.isEmpty() && nowNanos - pending.getFirst() > withinNanos) {
-            expire(pending.getFirst() + withinNanos);
+            long since = pending.getFirst();
+            long trigger = since == fromNanos && earlyTriggerNanos >= 0 ? earlyTriggerNanos : since;
+            if (isDisturbed.test(trigger, since + withinNanos)) {
+                pending.removeFirst();
+                extended = OptionalLong.of(extended.orElse(since));
+            } else {
+                expire(since + withinNanos);
+            }
         }
     }
 
@@ -249,6 +303,10 @@ public final class Eventually implements Expectation {
         beginCalm(endNanos);
         evaluate();
         checkDeadline(endNanos + 1); // nothing can become true after the end
+        if (missed == null && extended.isPresent()) {
+            resumeExtended();
+            expire(endNanos);
+        }
         while (missed == null && !pending.isEmpty() && withinNanos == Long.MAX_VALUE) {
             expire(endNanos);
         }
@@ -265,7 +323,7 @@ public final class Eventually implements Expectation {
         } else if (open != null) {
             return open;
         }
-        return after.isCalm()
+        return hasDeadlineFromCalm()
                 ? untested(endNanos, "the run ended before the faults were over")
                         .advising(runUntilDeadlineOf(fromNanos))
                 : untested(endNanos, "there was no " + after.word())

@@ -22,9 +22,30 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
      * @param text the fault as written in a scenario, beginning with its {@linkplain FaultKind#toString() kind}. It is the subject
      *     of the fault's events
      * @param when if present, the fault begins just after the step in which this first holds, and {@code at} is the earliest time
+     * @param isRandom whether the fault gives way to the other faults, which are called planned. It then never keeps a planned fault from
+     *     its nodes, and never ends the effect of a planned fault
+     * @param waitForSend how long the fault may wait after {@code at}, so that it begins just after one of its nodes has sent a message
      */
     public record Entry(
-            Duration at, Optional<Duration> lasting, Fault fault, boolean mayBeIdle, String text, Optional<When> when) {
+            Duration at,
+            Optional<Duration> lasting,
+            Fault fault,
+            boolean mayBeIdle,
+            String text,
+            Optional<When> when,
+            boolean isRandom,
+            Duration waitForSend) {
+
+        /** A planned fault that does not wait for a message. */
+        public Entry(
+                Duration at,
+                Optional<Duration> lasting,
+                Fault fault,
+                boolean mayBeIdle,
+                String text,
+                Optional<When> when) {
+            this(at, lasting, fault, mayBeIdle, text, when, false, Duration.ZERO);
+        }
 
         /** A fault that begins at a fixed time. */
         public Entry(Duration at, Optional<Duration> lasting, Fault fault, boolean mayBeIdle, String text) {
@@ -45,11 +66,13 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
 
     /**
      * Returns the time at which the last fault is over. A fault without a duration is over when it begins. A fault that waits for a
-     * condition counts with its earliest time. A reordering is over when it no longer holds back any datagram.
+     * condition counts with its earliest time, and a fault that waits for a message with its latest time.
+     * A reordering is over when it no longer holds back any datagram.
      */
     public Duration end() {
         return entries.stream()
                 .map(entry -> entry.at()
+                        .plus(entry.waitForSend())
                         .plus(entry.lasting().orElse(Duration.ZERO))
                         .plus(
                                 entry.fault() instanceof Fault.Reorder reorder

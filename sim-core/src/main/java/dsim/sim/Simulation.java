@@ -70,9 +70,11 @@ public final class Simulation {
         TimerSlots timerSlots = new TimerSlots();
         events = new EventSlots(isCanonical);
         nodes = new NodeTable(plan.nodes.stream().map(SimNode.Plan::address).toList());
+        FaultWaits waits = new FaultWaits(plan.faults);
         trace = new TraceDispatcher(ImmutableList.<TraceSink>builder()
                 .addAll(plan.sinks)
                 .addAll(plan.conditions.values())
+                .addAll(waits.kinds().isEmpty() ? List.of() : List.of(waits))
                 .build());
         Prefetcher prefetcher = new Prefetcher(events, timerSlots, nodes, trace.isActive());
         EventOrder order = new EventOrder(events, timerSlots, StreamKey.of(seed, "ties"), isCanonical, prefetcher);
@@ -83,7 +85,15 @@ public final class Simulation {
         datagrams = new DatagramRouter(scheduler, nodes, network, ids, encoder, trace, plan.needsSizes(network));
         storages = new StorageRouter(scheduler, trace);
         faults = new FaultInjector(
-                scheduler, nodes, network, trace, ImmutableMap.copyOf(plan.roles), seed, plan.faults, plan.conditions);
+                scheduler,
+                nodes,
+                network,
+                trace,
+                ImmutableMap.copyOf(plan.roles),
+                seed,
+                plan.faults,
+                plan.conditions,
+                waits);
         streams = new StreamRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, ids, encoder, trace);
         sockets = new SocketRouter(scheduler, nodes, network, plan.tcp, plan.patience, faults, trace, plan.sinks);
         addNodes(plan, ids);

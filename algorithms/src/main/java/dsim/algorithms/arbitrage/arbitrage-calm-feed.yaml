@@ -18,6 +18,6 @@ nodes:
 
 expect:
   - {always: nothing-found}
-  - {eventually: feed-heard, within: 1s}
+  - {eventually: feed-heard, within: 1s, as-written: true}
 
 measure: [arbitrage.opportunities, arbitrage.quotes]

@@ -21,8 +21,8 @@ faults:
 
 expect:
   - {always: loops-pay}
-  - {eventually: feed-heard, within: 1s}
-  - {eventually: feed-heard, within: 4s, after: restart, says: "All detectors receive quotes again within {value} after the restart."}
+  - {eventually: feed-heard, within: 1s, as-written: true}
+  - {eventually: feed-heard, within: 4s, after: restart, as-written: true, says: "All detectors receive quotes again within {value} after the restart."}
   - {at: end, metric: arbitrage.precision, min: 100%}
 
 measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities]

@@ -17,7 +17,7 @@ nodes:
 
 expect:
   - {always: loops-pay}
-  - {eventually: feed-heard, within: 10s}
+  - {eventually: feed-heard, within: 10s, as-written: true}
   - {at: end, metric: arbitrage.missed, max: 2, as-written: true, says: "Planted cycles that arrive but are missed: {value}."}
   - {at: end, metric: arbitrage.precision, min: 100%, says: "Every reported cycle contains a planted quote."}
   - {at: end, metric: arbitrage.recall, min: 85%, as-written: true, says: "The detectors find {value} of the planted cycles."}

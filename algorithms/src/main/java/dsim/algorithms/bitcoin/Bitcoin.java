@@ -2,6 +2,10 @@ package dsim.algorithms.bitcoin;
 
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -12,6 +16,7 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.MetricDefinition;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.client.BitcoinClient;
 import dsim.algorithms.bitcoin.client.ClientConfig;
@@ -65,6 +70,9 @@ public final class Bitcoin implements AlgorithmProvider {
                         BitcoinMessage.class,
                         group -> BitcoinClient.factory(group.config()))
                 .summary("fetches a block from Bitcoin full nodes and can submit tampered versions of it")
+                // A client asks each peer once.
+                .tolerates((config, nodes) ->
+                        Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER).withTimeout(config.answerWithin()))
                 .example("nodes: {peer: {run: bitcoin-peer, params: {network: regtest}},"
                         + " c: {run: bitcoin-client, params: {network: regtest, height: 151}}}")
                 .transport(config -> transport(config.network()))

@@ -71,6 +71,8 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                         group -> BullyElection.factory(
                                 Electorate.of(group.config().options().order(), group), group.config()))
                 .summary("leader election: the highest live node leads (Garcia-Molina 1982)")
+                .tolerates((config, nodes) -> ElectionDescription.tolerance(
+                        config.probeEvery().isPresent(), config.options().electOnStart()))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("the network is not partitioned: each side elects a leader")

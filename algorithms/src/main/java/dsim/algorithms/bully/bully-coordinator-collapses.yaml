@@ -26,7 +26,7 @@ workload:
 
 expect:
   - {always: at-most-one-leader}
-  - {eventually: leader-agreed, within: 3s, after: crash}
+  - {eventually: leader-agreed, within: 3s, after: crash, as-written: true}
   - {at: end, metric: messages.sent, min: 34, max: 34, as-written: true}
 
 measure: [election.messages, election.duration, election.count]

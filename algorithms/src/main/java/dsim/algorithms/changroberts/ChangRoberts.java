@@ -1,10 +1,17 @@
 package dsim.algorithms.changroberts;
 
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
@@ -34,6 +41,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                         group -> ChangRobertsElection.factory(
                                 Electorate.of(group.config().options().order(), group), group.config()))
                 .summary("leader election on a fault-free ring: only the highest id gets round (Chang, Roberts 1979)")
+                .tolerates((config, nodes) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK))
                 .assumes("no message is lost and no node crashes")
                 .with(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))

@@ -2,6 +2,10 @@ package dsim.algorithms.chord;
 
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.RATIO;
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.CRASH;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.POWER_LOSS;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -10,6 +14,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Param;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.chord.client.ChordClient;
 import dsim.algorithms.chord.client.LiveChord;
 import dsim.algorithms.chord.client.LiveMember;
@@ -33,6 +38,7 @@ import dsim.algorithms.chord.protocol.Entry;
 import dsim.check.Linearizable;
 import dsim.check.Measurement;
 import dsim.document.Numbers;
+import java.time.Duration;
 import java.util.function.Function;
 
 /** {@code run: chord}, and clients that store a table or ask for a value. */
@@ -104,6 +110,7 @@ public final class Chord implements AlgorithmProvider {
         return Algorithm.named("chord", ChordConfig.class, ChordMessage.class, ChordNode::factory)
                 .summary("a distributed hash table: lookups take half the logarithm of its size (Stoica et al. 2001)")
                 .revision(2, EARLIER_ANSWERS)
+                .tolerates(Chord::tolerance)
                 .assumes("fewer neighbours than successors, and than replicas, fail at the same time")
                 .assumes("a failed member returns only after others have closed the ring without it; otherwise its"
                         + " entries are lost")
@@ -217,5 +224,22 @@ public final class Chord implements AlgorithmProvider {
                         + " hops on average, not counting the last hop to the owner. "
                         + (failures == 0 ? "All lookups find" : Numbers.percent(failures) + " of the lookups miss")
                         + " the owner of the key.";
+    }
+
+    /**
+     * Every list of successors and every entry must keep a live member, and the ring needs more members than successors. A repair reaches one
+     * more list in each round. While it lasts, lookups may go wrong, and a node that is down refuses its clients.
+     */
+    private static Tolerance tolerance(ChordConfig config, int nodes) {
+        int down = Math.min(
+                (Math.min(config.successors(), config.replicas()) - 1) / config.virtual(),
+                nodes - config.successors() - 1);
+        Duration round = config.stabiliseEvery().high().plus(config.answerWithin());
+        return Tolerance.of(CRASH, POWER_LOSS, DUPLICATE, CLOCK)
+                .withDownAtOnce(Math.max(0, down), round.multipliedBy(config.successors() + 1L))
+                .forCheck("lookups-right", DUPLICATE, CLOCK)
+                .forCheck("linearizable", DUPLICATE, CLOCK)
+                .forCheck("requests-done", DUPLICATE, CLOCK)
+                .forCheck("stable-base", DUPLICATE, CLOCK);
     }
 }

@@ -1,12 +1,22 @@
 package dsim.algorithms.clocks;
 
 import static dsim.algorithm.MetricDefinition.Unit.MILLISECONDS;
+import static dsim.fault.FaultKind.CRASH;
+import static dsim.fault.FaultKind.CUT;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.LOSS;
+import static dsim.fault.FaultKind.PARTITION;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.POWER_LOSS;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
+import dsim.algorithm.Tolerance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -48,6 +58,9 @@ public final class Clocks implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> cristian() {
         return Algorithm.named("cristian", CristianClient.Config.class, CristianMessage.class, CristianClient::new)
                 .summary("clock synchronization with a time server (Cristian 1989)")
+                .tolerates((config, nodes) -> Tolerance.of(
+                                CRASH, POWER_LOSS, PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER)
+                        .forCheck("clock.skew", DUPLICATE))
                 .example(CRISTIAN_EXAMPLE)
                 .transport(config -> config.format().transport())
                 .client()
@@ -77,6 +90,8 @@ public final class Clocks implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> berkeley() {
         return Algorithm.named("berkeley", BerkeleyNode.Config.class, BerkeleyMessage.class, BerkeleyNode::new)
                 .summary("clock synchronization without a time source: a master averages (Gusella, Zatti 1989)")
+                // The skew is the largest of the whole run, so one late or missed correction raises it.
+                .tolerates((config, nodes) -> Tolerance.ALL.forCheck("clock.skew", DUPLICATE))
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, BerkeleyNode.Config::maxDrift))
                 .report("outliers", run -> new Outliers(run.config().gamma()))
@@ -115,6 +130,8 @@ public final class Clocks implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> courseSlave() {
         return Algorithm.named("berkeley-slave", CourseSlave.Config.class, CourseMessage.class, CourseSlave::new)
                 .summary("a slave of a course's Berkeley lab: reports its clock and applies the corrections")
+                // A slave connects once, and takes over a time of day however late it arrives.
+                .tolerates((config, nodes) -> Tolerance.of(DUPLICATE, REORDER))
                 .example(COURSE_EXAMPLE)
                 .transport(config -> config.format())
                 .client()

@@ -1,13 +1,21 @@
 package dsim.algorithms.election;
 
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.CRASH;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.POWER_LOSS;
+
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition.Unit;
+import dsim.algorithm.Tolerance;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
+import dsim.fault.FaultKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.function.Consumer;
@@ -103,5 +111,18 @@ public final class ElectionDescription {
         return election -> election.action("elect", "reports that the leader does not answer", startElection)
                 .requests(ElectionRequests::new)
                 .transport(config -> options.apply(config).transport() == Transport.Kind.STREAM ? streams : datagrams);
+    }
+
+    /**
+     * The faults that an election with timeouts tolerates. A late or lost message looks like a crash, so it may cause a second leader. With
+     * probes, the two leaders find each other afterwards. Without probes, a restarted node learns the leader only by an election of its own.
+     */
+    public static Tolerance tolerance(boolean hasProbes, boolean electsOnStart) {
+        FaultKind[] timely = electsOnStart
+                ? new FaultKind[] {CRASH, POWER_LOSS, DUPLICATE, CLOCK}
+                : new FaultKind[] {DUPLICATE, CLOCK};
+        return hasProbes && electsOnStart
+                ? Tolerance.ALL.forCheck("at-most-one-leader", CRASH, POWER_LOSS, PAUSE, DUPLICATE, CLOCK)
+                : Tolerance.of(timely);
     }
 }

@@ -1,5 +1,13 @@
 package dsim.algorithms.gcd;
 
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.CRASH;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.POWER_LOSS;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -7,6 +15,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.MetricDefinition;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.pickle.PickleWriter;
@@ -46,6 +55,8 @@ public final class Gcd implements AlgorithmProvider {
                         GroupMessage.class,
                         (group, context) -> new GcdServer(group.config(), context))
                 .summary("group coordinator daemon: registers members and returns the list (labs 1 and 2 of CPSC 5520)")
+                // A GCD keeps its list in memory only.
+                .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .transport(GroupTransport::gcd)
                 .deadlines(config -> Deadlines.DEFAULT.withIdle(IDLE))
                 .server()
@@ -120,9 +131,12 @@ public final class Gcd implements AlgorithmProvider {
                         GroupMessage.class,
                         group -> GcdBully.factory(identities(group), group.config()))
                 .summary("leader election by Bully among members of a GCD's group (lab 2 of CPSC 5520)")
+                .tolerates(Gcd::tolerance)
                 .revision(2, "a leader that has missed a probe is followed when it wins again")
                 .assumes("answers arrive within answer-within, and all members have the same order; otherwise two may"
                         + " lead")
+                .assumes(
+                        "without probes, no member restarts during an election: an announcement need not name its sender")
                 .assumes("the GCD does not restart while members join: it forgets the earlier ones")
                 .example("nodes: {gcd: {run: gcd}, p: {run: gcd-bully, count: 7}}")
                 .with(ElectionDescription.of(GcdBullyConfig::handoverWithin, GroupMessage.COUNTED, GroupMessage.OTHERS))
@@ -140,6 +154,7 @@ public final class Gcd implements AlgorithmProvider {
                         "election.count",
                         "election.duration")
                 .revision(4, ANY_GREETING)
+                .revision(5, "a member that has mistaken the sender of an announcement finds the true leader")
                 .live(
                         "bully",
                         "Joins a group at its Group Coordinator Daemon and takes part in elections",
@@ -181,5 +196,13 @@ public final class Gcd implements AlgorithmProvider {
             all.put(node, id.suId() == 0 ? new ProcessId(id.days(), FIRST_SU_ID + position) : id);
         }
         return all.buildOrThrow();
+    }
+
+    /** A member may have to guess who has sent an announcement. Crashes can mislead it, and only a probe corrects the guess. */
+    private static Tolerance tolerance(GcdBullyConfig config, int nodes) {
+        Tolerance kinds = config.probeAfter().isPresent()
+                ? Tolerance.of(CRASH, POWER_LOSS, PAUSE, SLOW, DUPLICATE, REORDER, CLOCK)
+                : Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK);
+        return kinds.withTimeout(config.answerWithin());
     }
 }

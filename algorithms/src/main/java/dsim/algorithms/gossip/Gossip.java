@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.gossip.lab.Lab;
 import dsim.algorithms.gossip.metrics.GossipMetrics;
 import dsim.algorithms.gossip.protocol.GossipMessage;
@@ -15,6 +16,7 @@ import dsim.algorithms.gossip.protocol.SeedConfig;
 import dsim.algorithms.gossip.study.AlphaStudy;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
+import java.time.Duration;
 
 /**
  * {@code run: gossip-seed} and {@code run: gossip-peer}; {@code run: gossip-lab-seed} and {@code run: gossip-lab-peer} speak with
@@ -43,6 +45,8 @@ public final class Gossip implements AlgorithmProvider {
                         GossipMessage.class,
                         (group, context) -> new GossipSeed(group.config(), context))
                 .summary("a seed of the gossip network: registers peers, returns peer lists, removes dead peers")
+                // A seed keeps its list in memory only.
+                .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .transport(config -> transport(config.transport()))
                 .server()
                 .narrator(GossipNarration.SENTENCES)
@@ -56,6 +60,7 @@ public final class Gossip implements AlgorithmProvider {
                         GossipMessage.class,
                         (group, context) -> new GossipPeer(group.config(), context))
                 .summary("a peer of the gossip network: joins, spreads messages, detects dead neighbours")
+                .tolerates((config, nodes) -> config.detection().tolerance())
                 .assumes("reports to the seeds arrive: they are not repeated")
                 .assumes("live neighbours can reach each other: one that does not answer in time is declared dead")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")

@@ -58,10 +58,13 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                         group -> RingElection.factory(
                                 Electorate.of(group.config().options().order(), group), group.config()))
                 .summary("leader election: one lap collects the live nodes, a second announces the highest (textbooks)")
+                .tolerates((config, nodes) -> ElectionDescription.tolerance(
+                        config.probeEvery().isPresent(), config.options().electOnStart()))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("without probes, no live node is skipped: a skipped leader goes on leading")
                 .assumes("the network is not partitioned: each side elects a leader")
+                .revision(2, "a lap that has missed the return of a higher node starts a new election")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))

@@ -2,6 +2,14 @@ package dsim.algorithms.torrent;
 
 import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.CUT;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.LOSS;
+import static dsim.fault.FaultKind.PARTITION;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -12,6 +20,7 @@ import dsim.algorithm.Appearance;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Study;
+import dsim.algorithm.Tolerance;
 import dsim.algorithm.Tool;
 import dsim.algorithms.torrent.client.TorrentClient;
 import dsim.algorithms.torrent.client.TorrentMake;
@@ -125,6 +134,8 @@ public final class BitTorrent implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> fileTransfer() {
         return Algorithm.named("file-transfer", FileTransfer.Config.class, TorrentMessage.class, FileTransfer::new)
                 .summary("client-server: every client downloads a file from one server")
+                .tolerates(
+                        (config, nodes) -> Tolerance.of(PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER, CLOCK))
                 .example("nodes: {server: {run: file-transfer}, client: {run: file-transfer, count: 10}}")
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))

@@ -1,11 +1,18 @@
 package dsim.algorithms.uppercase;
 
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
+
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
@@ -77,6 +84,8 @@ public final class Uppercase implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> client() {
         return Algorithm.named("uppercase-client", ClientConfig.class, Text.class, UppercaseClient::new)
                 .summary("sends a text to a server and waits for it in capitals")
+                .tolerates((config, nodes) ->
+                        Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK).withTimeout(config.answerWithin()))
                 .example("nodes: {server: {run: uppercase-server}, client: {run: uppercase-client}}")
                 .transport(config -> config.transport().transport())
                 .client()

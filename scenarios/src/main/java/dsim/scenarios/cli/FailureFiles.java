@@ -103,6 +103,11 @@ final class FailureFiles {
             }
         }
 
+        /** The smallest failing scenario so far; empty until the failure has been repeated. */
+        synchronized Optional<Failing> smallest() {
+            return smallest;
+        }
+
         /** A stage that Ctrl-C has left behind must not change the file after this. */
         private synchronized Optional<Failing> finish() {
             isFinal = true;

@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
+import dsim.document.Section;
 import dsim.document.Status;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
@@ -16,6 +17,8 @@ import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.hunt.Diagnosis;
 import dsim.scenarios.hunt.FaultWindow;
 import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
@@ -28,7 +31,6 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.SwitchScopes;
-import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +119,8 @@ final class HuntCommand implements Callable<Integer> {
                         seedSearch::status,
                         () -> seedSearch.run(runs, isOver, console.isWatched() ? () -> {} : tenths::step));
             }
-            Document document = reading.setAside().addTo(report(seedSearch, draft, stages, interruption));
+            Document document =
+                    reading.setAside().addTo(report(seedSearch, draft, reading.setAside(), stages, interruption));
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
@@ -125,7 +128,8 @@ final class HuntCommand implements Callable<Integer> {
     }
 
     /** Writes the first failing or open scenario, and makes the further runs that the report needs. */
-    private Document report(SeedSearch seedSearch, ScenarioDraft draft, Stages stages, Interruption interruption) {
+    private Document report(
+            SeedSearch seedSearch, ScenarioDraft draft, SetAside setAside, Stages stages, Interruption interruption) {
         Hunt.Result result = seedSearch.result();
         Scenario scenario = result.hunt().scenario();
         Optional<Scenario> failing = result.firstFailing().map(seedSearch::scenarioOf);
@@ -157,24 +161,31 @@ final class HuntCommand implements Callable<Integer> {
                         .filter(seed -> isClean)
                         .map(seed -> writeOpen(draft, seedSearch.scenarioOf(seed))))
                 .orElse(new FailureFiles.Written(ImmutableList.of(), ImmutableList.of()));
-        boolean hasPassed = isClean && result.outcomes().verdict(Outcomes.Demand.EVERY_RUN) == Status.PASS;
-        return new HuntReport(
+        Optional<Diagnosis> diagnosis = scenario.chaos()
+                .flatMap(chaos ->
+                        found.flatMap(FailureFiles.Found::smallest).map(smallest -> new Diagnosis(chaos, smallest)));
+        List<Section> sections = new ArrayList<>(written.sections());
+        diagnosis.map(Diagnosis::sections).ifPresent(sections::addAll);
+        Document document = new HuntReport(
                         result,
                         Stream.of(difference, miss, shortLatency(draft, result))
                                 .flatMap(Optional::stream)
                                 .collect(ImmutableList.toImmutableList()),
                         result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of(),
-                        relevant.contains(Variation.SWITCHES))
-                .document(written.sections(), interruption.isWanted())
-                .withNext(hasPassed && !scenario.hasStorm() ? ImmutableList.of(withStorm()) : written.next());
-    }
-
-    /** This command again, with a storm. */
-    private dsim.document.Command withStorm() {
-        List<String> words = new ArrayList<>(
-                Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs());
-        words.add(words.contains("--") ? words.indexOf("--") : words.size(), "--storm");
-        return console.call().with(ImmutableList.copyOf(words));
+                        relevant.contains(Variation.SWITCHES),
+                        !setAside.checks().isEmpty() && draft.list("expect").isEmpty())
+                .document(sections, interruption.isWanted());
+        List<dsim.document.Command> next = new ArrayList<>(written.next());
+        List<String> arguments =
+                Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs();
+        if (isClean && document.status() == Status.PASS && !scenario.hasStorm()) {
+            next.add(console.call().with(SearchOptions.withStorm(arguments)));
+        }
+        diagnosis
+                .map(Diagnosis::otherKinds)
+                .filter(kinds -> !kinds.isEmpty())
+                .ifPresent(kinds -> next.add(console.call().with(search.withKinds(arguments, kinds))));
+        return document.withNext(next);
     }
 
     /** A warning if a hunt among programs has found nothing on the default network. */

@@ -1,12 +1,15 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dsim.fault.FaultKind;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Variations;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -57,5 +60,41 @@ final class SearchOptions {
     /** The scenario to search. */
     ScenarioDraft draft(ParseResult reading) {
         return noVariations ? reading.draft().orElseThrow() : Variations.drawn(reading);
+    }
+
+    /** The arguments of this command again, with a storm. */
+    static ImmutableList<String> withStorm(List<String> arguments) {
+        return with(arguments, "--storm");
+    }
+
+    /** The arguments of this command again, with other kinds of faults. Without a storm, {@code --faults} would drop the other keys of chaos. */
+    ImmutableList<String> withKinds(List<String> arguments, List<FaultKind> kinds) {
+        String list = Joiner.on(',').join(kinds);
+        List<String> kept = without(arguments, "--set", "chaos.kinds=");
+        kept.remove("--brief"); // a terminal gets the short answer anyway
+        return storm && faults.filter(spec -> spec.contains(":")).isEmpty()
+                ? with(without(kept, "--faults", ""), "--faults", list)
+                : with(kept, "--set", "chaos.kinds=[" + list + "]");
+    }
+
+    private static ImmutableList<String> with(List<String> arguments, String... more) {
+        List<String> words = new ArrayList<>(arguments);
+        words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of(more));
+        return ImmutableList.copyOf(words);
+    }
+
+    /** Removes each use of an option whose value has this beginning. */
+    private static List<String> without(List<String> arguments, String option, String beginning) {
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            if (arguments.get(i).equals(option)
+                    && i + 1 < arguments.size()
+                    && arguments.get(i + 1).startsWith(beginning)) {
+                i++;
+            } else if (!arguments.get(i).startsWith(option + "=" + beginning)) {
+                kept.add(arguments.get(i));
+            }
+        }
+        return kept;
     }
 }

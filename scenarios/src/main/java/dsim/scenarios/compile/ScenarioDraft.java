@@ -1,7 +1,9 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import dsim.check.Trigger;
 import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.Diagnostics;
@@ -71,7 +73,7 @@ public final class ScenarioDraft {
     }
 
     /**
-     * Lists the random faults of a scenario as planned ones.
+     * Lists the random faults of a scenario after its planned faults.
      *
      * @param scenario as this draft describes it, or with its random faults listed already
      */
@@ -79,16 +81,16 @@ public final class ScenarioDraft {
         if (get("chaos").isEmpty()) {
             return this;
         }
-        return with("chaos", "")
-                .withList(
-                        "faults",
-                        Stream.concat(
-                                        list("faults").stream(),
-                                        scenario.withDrawnFaults().faults().entries().stream()
-                                                .skip(list("faults").size())
-                                                .map(fault -> entry(fault, scenario.hasStorm())))
-                                .toList())
-                .withDeadlinesFromCalm();
+        ImmutableList<Tree> planned = list("faults");
+        ImmutableList<FaultSchedule.Entry> all =
+                scenario.withDrawnFaults().faults().entries();
+        Stream<Tree> drawn = all.stream().skip(planned.size()).map(fault -> entry(fault, scenario.hasStorm()));
+        ScenarioDraft listed = with("chaos", "")
+                .withList("faults", Stream.concat(planned.stream(), drawn).toList());
+        boolean areAllCalm = scenario.withDrawnFaults().claims().stream()
+                .allMatch(claim -> !(claim instanceof ExpectationSpec.Eventually deadline)
+                        || deadline.after().equals(Trigger.CALM));
+        return areAllCalm ? listed.withDeadlinesFromCalm() : listed;
     }
 
     /** Lets the deadline of each {@code eventually} start when all faults are over. */
@@ -170,8 +172,11 @@ public final class ScenarioDraft {
         boolean isOfMessage = fault.fault().singleMessage().isPresent();
         String at =
                 isOfMessage ? "" : "at: " + Quantity.DURATION.text(fault.at().toNanos()) + ", ";
-        return value(
-                "{" + at + lasting + fault.text().replaceFirst(" ", ": ") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
+        String wait = fault.waitForSend().isZero()
+                ? ""
+                : "wait-for-send: " + Quantity.DURATION.text(fault.waitForSend().toNanos()) + ", ";
+        return value("{" + at + wait + lasting + fault.text().replaceFirst(" ", ": ")
+                + (fault.isRandom() ? ", random: true" : "") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
     }
 
     /** The scenario as compact YAML. */

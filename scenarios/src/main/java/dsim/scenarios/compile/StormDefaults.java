@@ -13,6 +13,8 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,8 @@ record StormDefaults(ImmutableList<Group> groups, ImmutableList<ExpectationSpec>
     /** The length of a storm in a run that stops when it is quiescent. */
     private static final Duration WITHOUT_STOP = Duration.ofSeconds(10);
 
+    private static final int DELAYS_PER_TIMEOUT = 12;
+
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
     /** Few programs promise to survive a power loss or repeated jumps of their clocks, so a user has to ask for these kinds. */
@@ -40,6 +44,38 @@ record StormDefaults(ImmutableList<Group> groups, ImmutableList<ExpectationSpec>
                         Stream.of(Chaos.Kind.REORDER).filter(any -> !asksForFifo))
                 .filter(kind -> kind != Chaos.Kind.CLOCK && (nodes > 1 || actsOnNodes(kind)))
                 .collect(ImmutableSet.toImmutableSet());
+    }
+
+    /** The kinds that all groups tolerate. */
+    ImmutableSet<Chaos.Kind> tolerated(ImmutableSet<Chaos.Kind> kinds) {
+        ImmutableList<Assumptions> all = Assumptions.of(groups);
+        return kinds.stream()
+                .filter(kind -> all.stream().allMatch(group -> group.tolerates(kind.faultKind(), claims)))
+                .collect(ImmutableSet.toImmutableSet());
+    }
+
+    /**
+     * The beginning of the storm, just after the last node has started. It does not wait for a group that begins in the second half of the
+     * run, such as a client that reads the result, nor for nodes that would leave it no time.
+     */
+    Duration start(Optional<Duration> to, Optional<Duration> stop) {
+        Optional<Duration> latest = to.or(() -> stop).map(end -> end.minus(end.dividedBy(10)));
+        return groups.stream()
+                .filter(group -> stop.isEmpty()
+                        || group.start().at().compareTo(stop.get().dividedBy(2)) <= 0)
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                .filter(start -> !start.isZero() && (latest.isEmpty() || start.compareTo(latest.get()) < 0))
+                .max(Comparator.naturalOrder())
+                .map(SHORTEST::plus)
+                .orElse(Duration.ZERO);
+    }
+
+    /** The longest pause or delay. Several faults can add up, on each of the messages that a handshake, a request and its answer take. */
+    Optional<Duration> delayMax() {
+        return Assumptions.of(groups).stream()
+                .flatMap(group -> group.tolerance().timeout().stream())
+                .min(Comparator.naturalOrder())
+                .map(timeout -> Duration.ofMillis(Math.max(1, timeout.toMillis() / DELAYS_PER_TIMEOUT)));
     }
 
     static boolean actsOnNodes(Chaos.Kind kind) {
@@ -60,6 +96,17 @@ record StormDefaults(ImmutableList<Group> groups, ImmutableList<ExpectationSpec>
                 .map(claim -> calmFor(claim, available))
                 .reduce(available.dividedBy(5), Comparators::max);
         return Comparators.max(stop.get().minus(calm), from.plus(available.dividedBy(10)));
+    }
+
+    /** The end of a storm that has waited for the nodes. The wait shortens the storm rather than the calm, down to a fifth of the rest. */
+    Duration endAfterStart(Duration from, Optional<Duration> stop) {
+        Duration latest = end(from, stop);
+        return stop.map(at -> Comparators.min(
+                        latest,
+                        Comparators.max(
+                                end(Duration.ZERO, stop),
+                                from.plus(at.minus(from).dividedBy(5)))))
+                .orElse(latest);
     }
 
     /** A deadline has to pass before the run ends, or it could not be missed. A check of the final state gets half of the time. */

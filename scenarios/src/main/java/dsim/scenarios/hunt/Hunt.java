@@ -30,7 +30,7 @@ public record Hunt(
      * @param open why runs without a failure have not passed, by the index of the seed
      * @param warnings the most frequent ones of the runs
      * @param ignored the settings that dsim has not simulated in the runs that have not passed
-     * @param samples the digests of a few seeds, the first failing one among them
+     * @param samples a few seeds to repeat, the first failing one among them
      */
     public record Result(
             Hunt hunt,
@@ -42,7 +42,7 @@ public record Hunt(
             ImmutableSortedMap<Long, String> open,
             ImmutableList<String> warnings,
             ImmutableList<String> ignored,
-            ImmutableMap<Seed, String> samples) {
+            ImmutableList<Seed> samples) {
 
         public Optional<Seed> firstFailing() {
             return failures.isEmpty() ? Optional.empty() : Optional.of(hunt.seed(failures.firstKey()));

@@ -1,6 +1,7 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -12,6 +13,8 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Proportion;
+import dsim.scenarios.compile.Assumptions;
+import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunReport;
@@ -33,6 +36,7 @@ public final class HuntReport {
     private final ImmutableList<String> doubts;
     private final ImmutableList<String> switches;
     private final boolean isConcurrent;
+    private final boolean hasNoCheckLeft;
 
     /**
      * Creates a report.
@@ -40,9 +44,15 @@ public final class HuntReport {
      * @param doubts warnings about the hunt as a whole
      * @param switches sentences that say in which code threads switch
      * @param isConcurrent whether switches can matter to any of the programs
+     * @param areAllChecksSetAside whether the scenario had checks, which all hold only for the scenario as written
      */
     public HuntReport(
-            Hunt.Result result, ImmutableList<String> doubts, ImmutableList<String> switches, boolean isConcurrent) {
+            Hunt.Result result,
+            ImmutableList<String> doubts,
+            ImmutableList<String> switches,
+            boolean isConcurrent,
+            boolean areAllChecksSetAside) {
+        this.hasNoCheckLeft = areAllChecksSetAside && result.failures().isEmpty();
         this.isConcurrent = isConcurrent;
         this.switches = switches;
         this.doubts = doubts;
@@ -86,7 +96,7 @@ public final class HuntReport {
             all.add(new Paragraphs("switches", "Thread switches", switches));
         }
         List<String> warnings = new ArrayList<>(doubts);
-        if (result.hunt().scenario().claims().isEmpty()) {
+        if (result.hunt().scenario().claims().isEmpty() && !hasNoCheckLeft) {
             warnings.add("the scenario has no checks: only a node that throws an exception can fail");
         }
         warnings.addAll(result.warnings());
@@ -100,9 +110,7 @@ public final class HuntReport {
                 .filter(section -> isEvidence(section) && (failure.isEmpty() || listsSeveralFailures(section)))
                 .toList();
         all.add(Answer.of(
-                        result.runs() == 1 && !isInterrupted
-                                ? SeedList.range(result.hunt().firstSeed(), 1).hint()
-                                : "",
+                        result.failures().isEmpty() ? limitsOfStorm() : "",
                         result.failures().isEmpty() && !hasFaults()
                                 ? "No faults were injected, because the scenario has neither 'faults' nor 'chaos'."
                                 : "",
@@ -110,14 +118,14 @@ public final class HuntReport {
                         firstOpen())
                 .showing(evidence.toArray(Section[]::new)));
 
-        Status verdict = outcomes.verdict(Outcomes.Demand.EVERY_RUN);
+        Status verdict = hasNoCheckLeft ? Status.VACUOUS : outcomes.verdict(Outcomes.Demand.EVERY_RUN);
         if (verdict != Status.PASS) {
             all.addAll(IgnoredSettings.sections(result.ignored())).add(IgnoredSettings.answer(result.ignored()));
         }
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
                 verdict,
-                summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
+                summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : moreSeeds()),
                 ImmutableList.<Section>builder()
                         .addAll(failure)
                         .addAll(all.build())
@@ -159,7 +167,9 @@ public final class HuntReport {
         }
         String seeds = Numbers.counted(result.runs(), "seed")
                 + (isInterrupted ? ": " : " (" + SeedList.range(result.hunt().firstSeed(), result.runs()) + "): ");
-        if (failed == 0 && !outcomes.idleFaults().isEmpty()) {
+        if (hasNoCheckLeft) {
+            return seeds + "no check is left, because all checks hold only for the scenario as written";
+        } else if (failed == 0 && !outcomes.idleFaults().isEmpty()) {
             return seeds + "a planned fault had no effect";
         } else if (failed == 0 && outcomes.isMostlyStalled()) {
             return seeds + Numbers.grouped(outcomes.stalled()) + " without progress";
@@ -168,7 +178,9 @@ public final class HuntReport {
         }
         seeds += outcomes.leftOut() == 0 ? "" : Numbers.grouped(outcomes.leftOut()) + " left out, ";
         Proportion rate = new Proportion(failed, outcomes.counted());
-        if (outcomes.passed() == outcomes.counted()) {
+        if (result.runs() == 1 && outcomes.passed() == 1) {
+            return seeds + "passed";
+        } else if (outcomes.passed() == outcomes.counted()) {
             return seeds + (outcomes.leftOut() == 0 ? "all" : "all others") + " passed, failure rate below "
                     + percent(rate.upperBound()) + " % (95 %)";
         }
@@ -178,11 +190,42 @@ public final class HuntReport {
         if (failed == 0) {
             return passed;
         }
-        String interval = result.hunt().isSearch()
+        String interval = result.hunt().isSearch() || result.runs() == 1
                 ? ""
                 : " (" + percent(rate.share()) + " %, 95 % CI " + percent(rate.low()) + " to " + percent(rate.high())
                         + " %)";
         return passed + interval + ", first: seed " + result.firstFailing().orElseThrow();
+    }
+
+    /** For a user who took the one seed of {@code --seeds 30} for a count. */
+    private String moreSeeds() {
+        long seed = result.hunt().firstSeed().value();
+        return result.hunt().seeds() == 1 && seed > 1 && result.failures().isEmpty()
+                ? "; for " + Numbers.grouped(seed) + " seeds, write --seeds 1.." + seed
+                : "";
+    }
+
+    /** A pass says nothing about the faults that a storm has left out, so the answer names the kinds that were tried. */
+    private String limitsOfStorm() {
+        Scenario scenario = result.hunt().scenario();
+        List<String> limiting = Assumptions.of(scenario.groups()).stream()
+                .filter(group -> !Chaos.DEFAULT_KINDS.stream()
+                        .allMatch(kind ->
+                                kind == Chaos.Kind.CLOCK || group.tolerates(kind.faultKind(), scenario.claims())))
+                .map(group -> group.group().runs())
+                .distinct()
+                .toList();
+        return scenario.chaos()
+                .filter(chaos -> chaos.keepsToAssumptions() && !limiting.isEmpty() && !hasNoCheckLeft)
+                .map(chaos -> "The storm kept to the assumptions of " + FaultWords.listed(limiting)
+                        + ", which for these checks allow "
+                        + (chaos.kinds().isEmpty()
+                                ? "no faults"
+                                : "only "
+                                        + FaultWords.listed(Lists.transform(
+                                                chaos.kinds().asList(), kind -> "'" + kind.faultKind() + "'")))
+                        + ". To go beyond them, add --faults all.")
+                .orElse("");
     }
 
     private Facts typicalRun() {

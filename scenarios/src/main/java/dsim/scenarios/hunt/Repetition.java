@@ -11,7 +11,6 @@ import dsim.scenarios.trial.RunExecutor;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Repeats runs, to notice code that is not deterministic. */
@@ -28,17 +27,18 @@ public final class Repetition {
      * @param events may stop a run
      */
     public static Optional<String> difference(SeedSearch search, Optional<RunResult> repeated, TraceSink... events) {
-        for (Map.Entry<Seed, String> sample : search.result().samples().entrySet()) {
-            if (repeated.filter(run -> run.digest().equals(sample.getValue())).isPresent()) {
+        for (Seed sample : search.result().samples()) {
+            if (repeated.filter(run -> run.scenario().seed().value() == sample.value() && search.isRepeatedBy(run))
+                    .isPresent()) {
                 continue;
             }
-            Scenario scenario = search.scenarioOf(sample.getKey());
+            Scenario scenario = search.scenarioOf(sample);
             Optional<RunResult> again = RunExecutor.complete(ScenarioRun.evaluate(scenario, events));
             if (again.isEmpty()) {
                 return Optional.empty();
-            } else if (!again.get().digest().equals(sample.getValue())) {
+            } else if (!search.isRepeatedBy(again.get())) {
                 return Optional.of("the " + (scenario.hasPrograms() ? "program" : "algorithm")
-                        + " is not deterministic: two runs of seed " + sample.getKey()
+                        + " is not deterministic: two runs of seed " + sample
                         + " differ, so a failure can be neither repeated nor shrunk. "
                         + firstDifference(scenario)
                                 .map(sentence -> sentence + " ")

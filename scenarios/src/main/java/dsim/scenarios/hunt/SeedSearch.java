@@ -1,15 +1,18 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.ObjectArrays;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.check.ClientRequest;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.EarlyStop;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
 public final class SeedSearch {
 
     private static final int SAMPLES_MAX = 20;
+    private static final long WHOLE = -1;
 
     /**
      * A finished run.
@@ -40,6 +44,7 @@ public final class SeedSearch {
      * @param failed the first check that failed, if any
      * @param requests the numbers of client requests, in the order of their outcomes
      * @param aim the {@linkplain Aim#times times} of its random faults
+     * @param cutAtNanos when it was stopped after a failure, or {@link #WHOLE}
      */
     private record Run(
             Status verdict,
@@ -51,8 +56,17 @@ public final class SeedSearch {
             ImmutableList<String> warnings,
             ImmutableList<String> ignored,
             String digest,
-            ImmutableLongArray aim)
+            ImmutableLongArray aim,
+            long cutAtNanos)
             implements RunExecutor.JudgedRun {
+
+        boolean isCut() {
+            return cutAtNanos != WHOLE;
+        }
+
+        boolean isCutTooEarly() {
+            return isCut() && failed.stream().noneMatch(failure -> failure.atNanos() < cutAtNanos);
+        }
 
         @Override
         public RunOutcome countsAs() {
@@ -66,12 +80,23 @@ public final class SeedSearch {
         @Override
         public Optional<Run> run(Scenario scenario, TraceSink events) {
             ImmutableLongArray aim = isAimed ? Aim.times(scenario, events) : ImmutableLongArray.of();
+            Optional<Run> shortened =
+                    mayStopEarly(scenario) ? run(scenario, aim, events, new EarlyStop()) : run(scenario, aim, events);
+            // A gap in the evidence can still take back the failure that has ended a run. Its last state then must not
+            // be judged.
+            return shortened.filter(Run::isCutTooEarly).isPresent() ? run(scenario, aim, events) : shortened;
+        }
+
+        private static Optional<Run> run(Scenario scenario, ImmutableLongArray aim, TraceSink... listeners) {
             Evidence.Endings endings = new Evidence.Endings();
             Activity.Counter activity = new Activity.Counter();
             int planned = scenario.faults().entries().size();
             RunResult ended = scenario.hasPrograms()
-                    ? ScenarioRun.evaluate(Aim.at(scenario, aim), planned, events, endings, activity)
-                    : ScenarioRun.evaluate(scenario, events, activity);
+                    ? ScenarioRun.evaluate(
+                            Aim.at(scenario, aim),
+                            planned,
+                            Lists.asList(endings, activity, listeners).toArray(TraceSink[]::new))
+                    : ScenarioRun.evaluate(scenario, ObjectArrays.<TraceSink>concat(activity, listeners));
             return RunExecutor.complete(ended)
                     .map(result -> new Run(
                             result.outcome(),
@@ -84,8 +109,31 @@ public final class SeedSearch {
                             result.warnings(),
                             IgnoredSettings.in(result.sections()),
                             result.digest(),
-                            aim));
+                            aim,
+                            isCut(result) ? result.virtualNanos() : WHOLE));
         }
+
+        private static boolean isCut(RunResult result) {
+            return mayStopEarly(result.scenario())
+                    && result.verdicts().size() == result.scenario().claims().size()
+                    && result.scenario()
+                            .stop()
+                            .at()
+                            .filter(end -> result.virtualNanos() < end.toNanos())
+                            .isPresent();
+        }
+    }
+
+    /**
+     * A checker judges only whole runs, the report of a hunt counts the requests of whole runs, and a fault with {@code when} can take back a
+     * missed deadline. Actors are quick anyway.
+     */
+    private static boolean mayStopEarly(Scenario scenario) {
+        return scenario.hasPrograms()
+                && scenario.workload().isEmpty()
+                && !Checker.isIn(scenario)
+                && scenario.faults().entries().stream()
+                        .allMatch(fault -> fault.when().isEmpty());
     }
 
     private final Hunt hunt;
@@ -154,6 +202,15 @@ public final class SeedSearch {
         return Aim.at(hunt.scenario().withSeed(seed), run.aim());
     }
 
+    /** Whether a whole run repeats the first run of its seed. If that run was stopped after its failure, the same failure has to do. */
+    synchronized boolean isRepeatedBy(RunResult again) {
+        Run first = Objects.requireNonNull(
+                runs.get(again.scenario().seed().value() - hunt.firstSeed().value()));
+        return first.isCut()
+                ? Failure.of(again).filter(first.failed()::contains).isPresent()
+                : first.digest().equals(again.digest());
+    }
+
     /** The result of the seeds that have run so far. */
     public synchronized Hunt.Result result() {
         long end = isFound() ? failures.firstKey() + 1 : hunt.seeds();
@@ -197,12 +254,11 @@ public final class SeedSearch {
     }
 
     /** Repeating them adds a twentieth to a hunt at most, apart from the first. */
-    private ImmutableMap<Seed, String> samples(SortedMap<Long, Run> counted) {
+    private ImmutableList<Seed> samples(SortedMap<Long, Run> counted) {
         return Stream.concat(failures.keySet().stream().limit(1), counted.keySet().stream())
                 .distinct()
                 .limit(Math.min(SAMPLES_MAX, 1 + counted.size() / SAMPLES_MAX))
-                .collect(ImmutableMap.toImmutableMap(
-                        hunt::seed,
-                        index -> Objects.requireNonNull(runs.get(index)).digest()));
+                .map(hunt::seed)
+                .collect(ImmutableList.toImmutableList());
     }
 }

@@ -5,13 +5,17 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
+import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
+import dsim.fault.plan.Holds;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.StalledException;
@@ -32,8 +36,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -54,8 +56,13 @@ public final class Shrinker {
 
     private static final long MILLI = 1_000_000;
 
-    /** Numbers that say how strong a fault is, with their units. */
-    private static final Pattern INTENSITY = Pattern.compile("(-?)([0-9]+)(%|ms|)");
+    /** The kinds of random faults, beginning with the kinds that the fewest programs promise to survive. */
+    private static final ImmutableList<FaultKind> HARSHEST_FIRST = Stream.concat(
+                    Stream.of(
+                            FaultKind.POWER_LOSS, FaultKind.CRASH, FaultKind.CLOCK, FaultKind.PARTITION, FaultKind.CUT),
+                    Stream.of(Chaos.Kind.values()).map(Chaos.Kind::faultKind))
+            .distinct()
+            .collect(ImmutableList.toImmutableList());
 
     /**
      * A scenario that fails.
@@ -64,14 +71,26 @@ public final class Shrinker {
      * @param result of its run
      * @param failure that it was shrunk for
      * @param plannedFaults how many faults, at the start of the list, the original had without the faults that its seed drew
-     * @param habits the faults that a storm drew, in one set for each habit, as they are written in the draft
+     * @param habits the faults that a storm drew, in one set for each habit, by their times and texts
+     * @param needed the kinds of random faults without which the failure went away, the harshest first
      */
     public record Failing(
             ScenarioDraft draft,
             RunResult result,
             Failure failure,
             int plannedFaults,
-            ImmutableList<ImmutableSet<String>> habits) {
+            ImmutableList<ImmutableSet<String>> habits,
+            ImmutableList<FaultKind> needed) {
+
+        private Failing needing(FaultKind kind) {
+            return new Failing(
+                    draft,
+                    result,
+                    failure,
+                    plannedFaults,
+                    habits,
+                    ImmutableList.<FaultKind>builder().addAll(needed).add(kind).build());
+        }
 
         /** The names of its nodes. */
         ImmutableList<String> nodes() {
@@ -114,6 +133,9 @@ public final class Shrinker {
     private final Failure wanted;
     private final Cause cause;
 
+    /** Whether the original stays within what its algorithms tolerate. A smaller scenario must then do so too. */
+    private final boolean isTolerated;
+
     /** The texts of the candidates that did not fail alike. Later rounds propose many of them again. */
     private final Set<String> rejected = new HashSet<>();
 
@@ -130,6 +152,7 @@ public final class Shrinker {
         this.isOver = isOver;
         this.listener = listener;
         this.cause = new Cause(first, events);
+        this.isTolerated = BrokenAssumptions.of(first.result(), first.failure()).isEmpty();
     }
 
     /**
@@ -153,16 +176,18 @@ public final class Shrinker {
         RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
         return Failure.of(result)
                 .map(failure -> new Failing(
-                        explicit, result, failure, draft.list(FAULTS).size(), habits(scenario)));
+                        explicit, result, failure, draft.list(FAULTS).size(), habits(scenario), ImmutableList.of()));
     }
 
     private static ImmutableList<ImmutableSet<String>> habits(Scenario scenario) {
         return scenario.chaos().stream()
                 .flatMap(chaos -> chaos.habits(scenario.seed()).stream())
-                .map(habit -> habit.stream()
-                        .map(fault -> FlowText.of(ScenarioDraft.entry(fault, true)))
-                        .collect(ImmutableSet.toImmutableSet()))
+                .map(habit -> habit.stream().map(Shrinker::identity).collect(ImmutableSet.toImmutableSet()))
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    private static String identity(FaultSchedule.Entry fault) {
+        return fault.at() + " " + fault.text();
     }
 
     /** The draft of {@link #explicit}, which needs no run. */
@@ -198,23 +223,30 @@ public final class Shrinker {
 
     private void shrink() {
         keepFailedCheck();
-        best.habits().forEach(this::removeHabit);
+        List<FaultSchedule.Entry> planned = faults().subList(0, best.plannedFaults());
+        stopAfter(2 * best.failure().atNanos());
+        removeKinds(planned);
+        best.habits().forEach(habit -> failsWithout(fault -> habit.contains(identity(fault))));
         String before = "";
         for (int round = 0; round < ROUNDS_MAX && !best.draft().text().equals(before); round++) {
             before = best.draft().text();
             stopAfter(2 * best.failure().atNanos());
             Variations.shrink(() -> best, this::fails);
             minimize(FAULTS);
+            removeEndedFaults();
+            unmarkRandomFaults();
             nameNodes();
             fixTimes();
-            weakenFaults();
+            new WeakerFaults(() -> best.draft(), this::fails).shrink();
             if (mayRemoveParticipants()) {
                 removeNodes();
                 minimize(WORKLOAD);
                 nameClients();
             }
-            loseSingleMessages();
-            delaySingleMessages();
+            if (!hasMovedDeadline()) { // the fault of a single message has no time to which it could move a deadline
+                loseSingleMessages();
+                delaySingleMessages();
+            }
         }
         stopAfter(best.failure().atNanos());
         if (!best.habits().isEmpty()) {
@@ -222,10 +254,59 @@ public final class Shrinker {
         }
     }
 
-    private void removeHabit(ImmutableSet<String> habit) {
-        List<Tree> faults = new ArrayList<>(best.draft().list(FAULTS));
-        if (faults.removeIf(fault -> habit.contains(FlowText.of(fault)))) {
-            fails(best.draft().withList(FAULTS, faults));
+    private ImmutableList<FaultSchedule.Entry> faults() {
+        return best.result().scenario().faults().entries();
+    }
+
+    /** Tries to do without each kind of random fault, so that the needed kinds are known after a few runs. */
+    private void removeKinds(List<FaultSchedule.Entry> planned) {
+        Set<String> ofPlan = ImmutableSet.copyOf(Lists.transform(planned, Shrinker::identity));
+        for (FaultKind kind : HARSHEST_FIRST) {
+            boolean isNeeded =
+                    !failsWithout(fault -> fault.fault().kind() == kind && !ofPlan.contains(identity(fault)));
+            if (isNeeded && cause.isKnown() && !isOver.getAsBoolean()) {
+                keep(best.needing(kind));
+            }
+        }
+    }
+
+    /** Removes some faults if the failure does not need them. This takes no run if there is no such fault. */
+    private boolean failsWithout(Predicate<FaultSchedule.Entry> isRemoved) {
+        ImmutableList<Tree> written = best.draft().list(FAULTS);
+        List<Tree> left = IntStream.range(0, written.size())
+                .filter(i -> !isRemoved.test(faults().get(i)))
+                .mapToObj(written::get)
+                .toList();
+        return left.size() == written.size() || fails(best.draft().withList(FAULTS, left));
+    }
+
+    /** A crash and its restart, or a cut and its heal, can only go together. */
+    private void removeEndedFaults() {
+        ImmutableList<FaultSchedule.Entry> all = faults();
+        for (int i = 0; i < all.size(); i++) {
+            FaultSchedule.Entry fault = all.get(i);
+            all.stream()
+                    .skip(i)
+                    .filter(later -> Holds.mayEnd(later.fault(), fault))
+                    .findFirst()
+                    .map(ending -> ImmutableSet.of(identity(fault), identity(ending)))
+                    .ifPresent(pair -> failsWithout(each -> pair.contains(identity(each))));
+        }
+    }
+
+    private boolean hasMovedDeadline() {
+        return faults().stream().anyMatch(FaultSchedule.Entry::isRandom)
+                && best.result().scenario().claims().stream()
+                        .anyMatch(claim -> claim instanceof ExpectationSpec.Eventually deadline
+                                && !deadline.after().equals(Trigger.CALM));
+    }
+
+    /** The key {@code random} means nothing once no planned fault is left, unless it moves a deadline. */
+    private void unmarkRandomFaults() {
+        if (!faults().isEmpty() && faults().stream().allMatch(FaultSchedule.Entry::isRandom) && !hasMovedDeadline()) {
+            ImmutableList<Tree> written = best.draft().list(FAULTS);
+            written.forEach(fault -> ((Tree.Mapping) fault).remove("random"));
+            fails(best.draft().withList(FAULTS, written));
         }
     }
 
@@ -252,7 +333,12 @@ public final class Shrinker {
         Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events))
                 .flatMap(RunExecutor::complete)
                 .flatMap(result -> wanted.in(result)
-                        .map(failure -> new Failing(candidate, result, failure, best.plannedFaults(), best.habits())))
+                        .map(failure -> new Failing(
+                                candidate, result, failure, best.plannedFaults(), best.habits(), best.needed())))
+                .filter(failing -> !PermanentFaults.areAddedBy(failing.result(), best.result()))
+                .filter(failing -> !isTolerated
+                        || BrokenAssumptions.of(failing.result(), failing.failure())
+                                .isEmpty())
                 .filter(failing -> cause.isKeptBy(candidate));
         same.ifPresentOrElse(this::keep, () -> rejected.add(candidate.text()));
         listener.onProgress(Numbers.counted(best.nodes().size(), "node") + ", "
@@ -310,7 +396,7 @@ public final class Shrinker {
         }
     }
 
-    private static Optional<Long> duration(Tree entry, String key) {
+    static Optional<Long> duration(Tree entry, String key) {
         return ((Tree.Mapping) entry)
                 .text(key)
                 .map(text -> ValueTypes.DURATION.parse(text).toNanos());
@@ -381,14 +467,19 @@ public final class Shrinker {
                         && !partition.blocks().stream().allMatch(Target.Nodes.class::isInstance);
     }
 
-    /** Replaces the condition of a fault by the next full millisecond after it held. A fault that needs the exact step keeps it. */
+    /** Lets a fault that waits begin at the next full millisecond instead. A fault that needs the exact step goes on waiting. */
     private void fixTimes() {
         for (int i = 0; i < best.draft().list(FAULTS).size(); i++) {
             FaultReport.Line effect = best.result().ledger().lines().get(i);
-            if (effect.entry().when().isPresent() && effect.armedAtNanos().isPresent()) {
+            boolean waits = effect.entry().when().isPresent()
+                    || !effect.entry().waitForSend().isZero();
+            if (waits && effect.armedAtNanos().isPresent()) {
                 String path = FAULTS + "[" + i + "].";
                 long at = (effect.armedAtNanos().getAsLong() / MILLI + 1) * MILLI;
-                fails(best.draft().with(path + "when", "").with(path + "at", Quantity.DURATION.text(at)));
+                fails(best.draft()
+                        .with(path + "when", "")
+                        .with(path + "wait-for-send", "")
+                        .with(path + "at", Quantity.DURATION.text(at)));
             }
         }
     }
@@ -412,75 +503,6 @@ public final class Shrinker {
             Minimizer.minimal(
                     nodes,
                     left -> !left.isEmpty() && left.size() < nodes.size() && fails(draft.with(path, target(left))));
-        }
-    }
-
-    // ---- weaker faults
-
-    private void weakenFaults() {
-        for (int i = 0; i < best.draft().list(FAULTS).size(); i++) {
-            shorten(i);
-            Tree.Mapping fault = (Tree.Mapping) best.draft().list(FAULTS).get(i);
-            for (String kind : ImmutableList.copyOf(fault.entries().keySet())) {
-                Tree value = fault.value(kind).orElseThrow();
-                String path = FAULTS + "[" + i + "]." + kind;
-                removeNames(path, value);
-                if (value instanceof Tree.Mapping mapping) {
-                    kindOf(fault)
-                            .strengthKeys()
-                            .forEach(key -> mapping.text(key).ifPresent(text -> weaken(path + "." + key, text)));
-                }
-            }
-        }
-    }
-
-    /** Removes nodes from the lists of a fault. */
-    private void removeNames(String path, Tree value) {
-        if (value instanceof Tree.Mapping mapping) {
-            mapping.entries().forEach((key, entry) -> removeNames(path + "." + key, entry.value()));
-        } else if (value instanceof Tree.Listing listing) {
-            for (int i = 0; i < listing.items().size(); i++) {
-                removeNames(path + "[" + i + "]", listing.items().get(i));
-            }
-            ScenarioDraft draft = best.draft();
-            Minimizer.minimal(
-                    listing.items(),
-                    left -> !left.isEmpty()
-                            && left.size() < listing.items().size()
-                            && fails(draft.with(
-                                    path,
-                                    left.size() == 1
-                                            ? FlowText.of(left.get(0))
-                                            : FlowText.of(Tree.Listing.of(value.place(), left)))));
-        }
-    }
-
-    private void shorten(int fault) {
-        long nanos = duration(best.draft().list(FAULTS).get(fault), "for").orElse(0L);
-        while (nanos >= 2 * MILLI) {
-            nanos = rounded(nanos / 2);
-            if (!fails(best.draft().with(FAULTS + "[" + fault + "].for", Quantity.DURATION.text(nanos)))) {
-                return;
-            }
-        }
-    }
-
-    /** Two digits, whole milliseconds. */
-    private static long rounded(long nanos) {
-        long unit = MILLI;
-        while (nanos / unit >= 100) {
-            unit *= 10;
-        }
-        return Math.max(MILLI, nanos / unit * unit);
-    }
-
-    private void weaken(String path, String text) {
-        Matcher number = INTENSITY.matcher(text);
-        if (number.matches()) {
-            long size = Long.parseLong(number.group(2)) / 2;
-            while (size >= 1 && fails(best.draft().with(path, number.group(1) + size + number.group(3)))) {
-                size /= 2;
-            }
         }
     }
 
@@ -530,7 +552,7 @@ public final class Shrinker {
         }
     }
 
-    private static FaultKind kindOf(Tree fault) {
+    static FaultKind kindOf(Tree fault) {
         return Stream.of(FaultKind.values())
                 .filter(kind -> ((Tree.Mapping) fault).value(kind.toString()).isPresent())
                 .findFirst()

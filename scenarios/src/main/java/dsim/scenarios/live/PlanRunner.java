@@ -3,23 +3,26 @@ package dsim.scenarios.live;
 import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
-import com.google.common.collect.SetMultimap;
 import dsim.actor.Address;
 import dsim.check.RoleTracker;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
+import dsim.fault.plan.Holds;
 import dsim.fault.plan.Targets;
 import dsim.live.Input;
 import dsim.live.Input.Planned.Act;
 import dsim.live.control.HostControl;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Sends the workload of a scenario to live nodes, and crashes, restarts and pauses them by the same rules as the simulator. */
@@ -28,18 +31,24 @@ final class PlanRunner {
     /** The faults that a live run can inject. {@link UnsupportedFaults} refuses all other kinds before the run. */
     static final ImmutableSet<FaultKind> KINDS = ImmutableSet.of(FaultKind.CRASH, FaultKind.RESTART, FaultKind.PAUSE);
 
+    /** How often a fault looks for the holder of its role while it has to wait. */
+    private static final Duration RETRY_EVERY = Duration.ofMillis(20);
+
     private final HostControl<Input.Planned> host;
     private final LiveJudge judge;
     private final Scenario scenario;
     private final Targets targets;
 
-    /** The nodes that each fault keeps down or paused until it ends, by its position. */
-    private final SetMultimap<Integer, Address> held = LinkedHashMultimap.create();
+    /** The faults that had to wait, by their positions. Their durations count from their real beginnings. */
+    private final Set<Integer> late = new HashSet<>();
+
+    private final Holds holds;
 
     PlanRunner(HostControl<Input.Planned> host, LiveJudge judge) {
         this.host = host;
         this.judge = judge;
         this.scenario = judge.scenario();
+        this.holds = new Holds(scenario.faults());
         this.targets = new Targets(
                 scenario.seed(),
                 role -> Optional.ofNullable(judge.evaluator().roles().get(role))
@@ -53,9 +62,9 @@ final class PlanRunner {
         ImmutableList<FaultSchedule.Entry> faults = scenario.faults().entries();
         for (int fault : ContiguousSet.closedOpen(0, faults.size())) {
             FaultSchedule.Entry entry = faults.get(fault);
-            host.at(entry.at().toNanos(), () -> begin(fault, entry));
+            host.at(entry.at().toNanos(), () -> onDue(fault, entry));
             entry.lasting()
-                    .ifPresent(lasting -> host.at(entry.at().plus(lasting).toNanos(), () -> end(fault, entry)));
+                    .ifPresent(lasting -> host.at(entry.at().plus(lasting).toNanos(), () -> end(fault, entry, false)));
         }
         ImmutableList<PlannedAction> workload = scenario.workload();
         Multimaps.index(
@@ -70,44 +79,58 @@ final class PlanRunner {
         carryOut(Act.REQUEST, request, scenario.workload().get(request).nodes());
     }
 
+    private void onDue(int position, FaultSchedule.Entry entry) {
+        if (!targets.admits(entry)) {
+            late.add(position);
+            host.at(host.nanos() + RETRY_EVERY.toNanos(), () -> onDue(position, entry));
+            return;
+        }
+        begin(position, entry);
+        entry.lasting()
+                .filter(any -> late.contains(position))
+                .ifPresent(lasting -> host.at(host.nanos() + lasting.toNanos(), () -> end(position, entry, true)));
+    }
+
     private void begin(int position, FaultSchedule.Entry entry) {
         announce(Act.FAULT, position);
+        List<Address> running = select(entry, node -> host.isUp(node.host()) && !holds.spares(entry, node));
+        List<Address> downByChance = select(entry, node -> holds.isUpInPlan(entry, node));
+        List<Address> both = ImmutableList.copyOf(Iterables.concat(running, downByChance));
         switch (entry.fault().kind()) {
             case CRASH -> {
-                List<Address> nodes = select(entry, host::isUp);
-                carryOut(Act.CRASH, position, nodes);
-                targets.onCrash(nodes);
-                held.values().removeAll(nodes);
-                held.putAll(position, nodes);
+                carryOut(Act.CRASH, position, running);
+                targets.onCrash(entry, both);
+                both.forEach(holds::release);
+                holds.begin(position, both);
             }
             case RESTART -> {
-                List<Address> nodes = select(entry, host::isCrashed);
+                List<Address> nodes =
+                        select(entry, node -> host.isCrashed(node.host()) && !downByChance.contains(node));
                 boolean keepsState = ((Fault.Restart) entry.fault()).keepsState();
                 carryOut(keepsState ? Act.RESTART : Act.RESTART_WITHOUT_STATE, position, nodes);
-                held.values().removeAll(nodes);
+                nodes.forEach(holds::release);
             }
             case PAUSE -> {
-                List<Address> nodes = select(entry, host::isUp);
-                carryOut(Act.PAUSE, position, nodes);
-                held.putAll(position, nodes);
+                carryOut(Act.RESTART, position, downByChance);
+                downByChance.forEach(holds::release);
+                carryOut(Act.PAUSE, position, both);
+                holds.begin(position, both);
             }
             default -> throw new IllegalArgumentException("a live run cannot inject this fault: " + entry.text());
         }
     }
 
-    /** Of overlapping pauses, the last to end resumes the node. */
-    private void end(int position, FaultSchedule.Entry entry) {
-        List<Address> released = held.removeAll(position).stream()
-                .filter(node -> !held.containsValue(node))
-                .toList();
-        carryOut(entry.fault().kind() == FaultKind.PAUSE ? Act.RESUME : Act.RESTART, position, released);
-        announce(Act.FAULT_END, position);
+    private void end(int position, FaultSchedule.Entry entry, boolean isLate) {
+        if (late.contains(position) == isLate) {
+            carryOut(entry.fault().kind() == FaultKind.PAUSE ? Act.RESUME : Act.RESTART, position, holds.end(position));
+            announce(Act.FAULT_END, position);
+        }
     }
 
-    private List<Address> select(FaultSchedule.Entry entry, Predicate<String> isEligible) {
+    private List<Address> select(FaultSchedule.Entry entry, Predicate<Address> isEligible) {
         Target target = ((Fault.OfNodes) entry.fault()).nodes();
         return targets.nodes(target, entry, Optional.empty()).stream()
-                .filter(node -> isEligible.test(node.host()))
+                .filter(isEligible)
                 .toList();
     }
 

@@ -30,6 +30,9 @@ public final class UnsupportedFaults {
             } else if (faults.get(i).when().isPresent()) {
                 problems.add(
                         at(placeOfFault(reading, i), "injects faults only at fixed times. Replace 'when' by 'at'"));
+            } else if (!faults.get(i).waitForSend().isZero()) {
+                problems.add(
+                        at(placeOfFault(reading, i), "injects faults only at fixed times. Remove 'wait-for-send'"));
             }
         }
         if (reading.orThrow()

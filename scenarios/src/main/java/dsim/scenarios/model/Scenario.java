@@ -171,18 +171,43 @@ public record Scenario(
     }
 
     /**
-     * This scenario with the random faults of its seed as planned faults. The deadline of each {@code eventually} starts after
-     * all faults, since they may overlap.
+     * This scenario with the random faults of its seed listed after the planned faults, to which they {@linkplain
+     * FaultSchedule.Entry#isRandom give way}. The deadline of an {@code eventually} does not begin before the random faults are over.
      */
     public Scenario withDrawnFaults() {
-        return chaos.map(random -> with(
-                        seed,
-                        stop,
-                        faults.and(random.isStorm() ? Storm.sparing(faults, random.draw(seed)) : random.draw(seed)),
-                        Optional.empty(),
-                        workload,
-                        claims.stream().map(Scenario::whenCalm).collect(ImmutableList.toImmutableList())))
-                .orElse(this);
+        if (chaos.isEmpty()) {
+            return this;
+        }
+        Chaos random = chaos.get();
+        FaultSchedule drawn = random.draw(seed);
+        if (random.edition() == 1 && random.isStorm()) {
+            drawn = FirstEditionStorm.beside(faults, drawn);
+        } else if (random.keepsToAssumptions()) {
+            drawn = DownLimit.applyAll(this, drawn);
+        }
+        // Without planned faults, there is nothing to give way to, and the end of the random faults is simply the calm.
+        boolean givesWay = random.edition() > 1 && !faults.entries().isEmpty();
+        return with(
+                seed,
+                stop,
+                faults.and(givesWay ? givingWay(drawn) : drawn),
+                Optional.empty(),
+                workload,
+                claims.stream().map(claim -> moved(claim, !givesWay)).collect(ImmutableList.toImmutableList()));
+    }
+
+    private static FaultSchedule givingWay(FaultSchedule drawn) {
+        return new FaultSchedule(drawn.entries().stream()
+                .map(fault -> new FaultSchedule.Entry(
+                        fault.at(),
+                        fault.lasting(),
+                        fault.fault(),
+                        fault.mayBeIdle(),
+                        fault.text(),
+                        fault.when(),
+                        true,
+                        fault.waitForSend()))
+                .collect(ImmutableList.toImmutableList()));
     }
 
     /** This scenario with the requests of its seed, after the written ones, in place of the patterns of its workload. */
@@ -236,13 +261,14 @@ public record Scenario(
                 sweep);
     }
 
-    private static ExpectationSpec whenCalm(ExpectationSpec claim) {
+    private static ExpectationSpec moved(ExpectationSpec claim, boolean toCalm) {
         if (claim instanceof ExpectationSpec.Eventually eventually
                 && !eventually.after().equals(Trigger.CALM)) {
             String says = eventually.says().contains("{value}")
                     ? ""
                     : eventually.says(); // its time would count from elsewhere
-            return new ExpectationSpec.Eventually(eventually.check(), eventually.within(), Trigger.CALM, says);
+            return new ExpectationSpec.Eventually(
+                    eventually.check(), eventually.within(), toCalm ? Trigger.CALM : eventually.after(), says);
         }
         return claim;
     }

@@ -5,10 +5,9 @@ import static dsim.scenarios.model.RandomFaults.millis;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import dsim.fault.Fault;
-import dsim.fault.FaultSchedule;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import dsim.fault.FaultSchedule.Entry;
-import dsim.fault.Target;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -20,11 +19,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Draws the faults of a storm. Each seed has two to four habits. A habit is a kind of fault, a target, a duration and a pace, such as
+ * Draws the faults of a storm. Each seed has three to five habits. A habit is a kind of fault, a target, a duration and a pace, such as
  * "crash the leader for 2 ms about every second". Many bugs need the same thing to go wrong several times in a row, which independent
  * faults rarely achieve. In two seeds of three, the network is also unreliable throughout.
  *
  * <p>All times are shares of the window, because the timeouts of the programs are unknown, but a run is usually many timeouts long.
+ * A long window may be thousands of timeouts long. So half of its seeds have several short storms instead, each with its own habits.
  */
 final class Storm {
 
@@ -32,6 +32,9 @@ final class Storm {
     private static final int REPETITIONS_MIN = 5;
 
     private static final int REPETITIONS_MAX = 32;
+
+    /** One habit is this much quicker than the others, so that it also strikes while the nodes recover from another habit. */
+    private static final double QUICK_FACTOR = 3;
 
     /** A node that is down only this long has lost its memory, but the other nodes have not noticed anything. */
     private static final double BRIEF_NANOS = 2e6;
@@ -41,24 +44,58 @@ final class Storm {
 
     private static final int SPELLS_MAX = 8;
 
+    /** The shortest part of a long window that gets a storm of its own. Its pace suits timeouts of about 100 ms. */
+    private static final double PART_NANOS_MIN = 4e9;
+
+    /** Each crash starts a process again, and each habit takes shrinking a run. So a seed has only a few storms. */
+    private static final int PARTS_MAX = 4;
+
+    /** The kinds that stop or isolate a node. A power loss cannot wait, because the model of the disk has to know its time. */
+    private static final ImmutableSet<Kind> AT_NODES =
+            ImmutableSet.of(Kind.CRASH, Kind.PAUSE, Kind.PARTITION, Kind.CUT);
+
     private final Chaos chaos;
     private final RandomFaults faults;
     private final double windowNanos;
 
-    Storm(Chaos chaos) {
+    private Storm(Chaos chaos) {
         this.chaos = chaos;
         this.faults = new RandomFaults(chaos);
         this.windowNanos = nanos(chaos.to().minus(chaos.from()));
     }
 
-    /** The faults of each habit. The unreliable network comes last, as if it were one more habit. */
-    ImmutableList<ImmutableList<Entry>> draw(Seed seed) {
+    /** The faults of each habit of a seed. */
+    static ImmutableList<ImmutableList<Entry>> draw(Chaos chaos, Seed seed) {
         StreamKey key = StreamKey.of(seed, "storm");
+        Rng rng = new Rng(key.with("parts"));
+        Duration window = chaos.to().minus(chaos.from());
+        double shortest = Math.max(
+                PART_NANOS_MIN, 2 * REPETITIONS_MIN * nanos(chaos.lasting().low()));
+        double longest = nanos(window) / PARTS_MAX;
+        if (chaos.edition() == 1 || longest <= shortest || rng.chance(0.5)) {
+            return new Storm(chaos).draw(key);
+        }
+        ImmutableList.Builder<ImmutableList<Entry>> habits = ImmutableList.builder();
+        for (int part = 0; part < PARTS_MAX; part++) {
+            Duration length = millis(logUniform(rng, shortest, longest));
+            Duration start = chaos.from()
+                    .plusMillis((long) ((part * longest + (longest - nanos(length)) * rng.nextDouble()) / 1e6));
+            habits.addAll(new Storm(chaos.between(start, start.plus(length)))
+                    .draw(key.with("part").with(part)));
+        }
+        return habits.build();
+    }
+
+    /** The faults of each habit. The unreliable network comes last, as if it were one more habit. */
+    private ImmutableList<ImmutableList<Entry>> draw(StreamKey key) {
         Rng rng = new Rng(key);
         ImmutableList.Builder<ImmutableList<Entry>> habits = ImmutableList.builder();
         long count = rng.between(2, 4);
         for (long i = 0; i < count; i++) {
-            habits.add(habit(new Rng(key.with(i)), i == 0));
+            habits.add(habit(new Rng(key.with(i)), i == 0, 1));
+        }
+        if (chaos.edition() > 1) {
+            habits.add(habit(new Rng(key.with(count)), true, QUICK_FACTOR));
         }
         if (rng.below(3) > 0) {
             habits.add(unreliableNetwork(rng));
@@ -66,14 +103,15 @@ final class Storm {
         return habits.build();
     }
 
-    private ImmutableList<Entry> habit(Rng rng, boolean isFirst) {
+    private ImmutableList<Entry> habit(Rng rng, boolean prefersRole, double speed) {
         Kind kind = kind(rng);
-        Supplier<Named> targets = targets(rng, isFirst);
+        Supplier<Named> targets = targets(rng, prefersRole);
         double shortest = nanos(chaos.lasting().low());
         double longest = nanos(chaos.lasting().high());
         double fastest = Math.max(windowNanos / REPETITIONS_MAX, 2 * shortest);
         double slowest = Math.max(windowNanos / REPETITIONS_MIN, longest < windowNanos ? longest : 0);
-        double pace = logUniform(rng, fastest, Math.max(fastest, slowest));
+        double usual = logUniform(rng, fastest, Math.max(fastest, slowest));
+        double pace = speed == 1 ? usual : Math.max(usual / speed, 2 * shortest);
         boolean isBrief = kind.faultKind().takesDown() && rng.chance(0.5);
         double typical = isBrief ? BRIEF_NANOS : pace * logUniform(rng, 0.2, 0.8);
         double lastStart = windowNanos - shortest;
@@ -87,7 +125,27 @@ final class Storm {
                     millis(Math.min(about(typical, rng), Math.min(longest, windowNanos - start))));
             entries.add(fault(kind, at, lasting, targets.get(), rng));
         }
-        return entries.build();
+        boolean waitsForSends = chaos.edition() > 1 && AT_NODES.contains(kind) && rng.chance(0.5);
+        return waitsForSends
+                ? ImmutableList.copyOf(Lists.transform(entries.build(), fault -> afterSend(fault, millis(pace))))
+                : entries.build();
+    }
+
+    /**
+     * Lets a fault begin just after its node next sends a message. Many bugs are exposed only for a moment after a send, such as an answer
+     * that is not on the disk yet. The fault still ends within the window.
+     */
+    private Entry afterSend(Entry fault, Duration pace) {
+        Duration left = chaos.to().minus(fault.at()).minus(fault.lasting().orElseThrow());
+        return new Entry(
+                fault.at(),
+                fault.lasting(),
+                fault.fault(),
+                fault.mayBeIdle(),
+                fault.text(),
+                fault.when(),
+                false,
+                Comparators.min(pace, left));
     }
 
     private Kind kind(Rng rng) {
@@ -108,8 +166,8 @@ final class Storm {
     }
 
     /** A habit hits the holders of a role, or a random node each time, or sometimes a random half of the nodes. */
-    private Supplier<Named> targets(Rng rng, boolean isFirst) {
-        if (!chaos.roles().isEmpty() && (isFirst || rng.chance(0.5))) {
+    private Supplier<Named> targets(Rng rng, boolean prefersRole) {
+        if (!chaos.roles().isEmpty() && (prefersRole || rng.chance(0.5))) {
             Named role = faults.role(rng);
             return () -> role;
         }
@@ -159,36 +217,6 @@ final class Storm {
             entries.add(faults.loss(at, lasting, nodes, lossPercent));
         }
         return entries.build();
-    }
-
-    /**
-     * Removes the crashes that would defeat a planned fault. A planned crash would miss a node that is already down, and that node
-     * would then restart. A planned restart of {@code last-crashed} would miss its node, which would then stay down for ever.
-     */
-    static FaultSchedule sparing(FaultSchedule planned, FaultSchedule drawn) {
-        return new FaultSchedule(drawn.entries().stream()
-                .filter(fault -> !fault.fault().kind().takesDown()
-                        || !(spansPlannedCrash(fault, planned) || isBeforeUseOfLastCrash(fault.at(), planned)))
-                .collect(ImmutableList.toImmutableList()));
-    }
-
-    private static boolean spansPlannedCrash(Entry fault, FaultSchedule planned) {
-        Duration end = fault.at().plus(fault.lasting().orElseThrow());
-        return planned.entries().stream()
-                .filter(entry ->
-                        entry.fault().kind().takesDown() && entry.when().isEmpty())
-                .anyMatch(entry ->
-                        fault.at().compareTo(entry.at()) <= 0 && entry.at().compareTo(end) <= 0);
-    }
-
-    private static boolean isBeforeUseOfLastCrash(Duration at, FaultSchedule planned) {
-        return planned.entries().stream()
-                        .anyMatch(entry ->
-                                entry.fault().kind().takesDown() && entry.at().compareTo(at) <= 0)
-                && planned.entries().stream()
-                        .anyMatch(entry -> entry.fault() instanceof Fault.OfNodes fault
-                                && fault.nodes() instanceof Target.LastCrashed
-                                && (entry.when().isPresent() || entry.at().compareTo(at) >= 0));
     }
 
     private static double about(double typical, Rng rng) {

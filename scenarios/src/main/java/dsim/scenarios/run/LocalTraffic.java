@@ -36,6 +36,14 @@ final class LocalTraffic implements TraceSink {
         return KINDS;
     }
 
+    boolean hasUsedLink() {
+        return hasUsedLink;
+    }
+
+    boolean hasLocalMessage() {
+        return local.isPresent();
+    }
+
     Optional<String> warning(Scenario scenario) {
         return local.filter(node -> !hasUsedLink && describesLinks(scenario))
                 .map(node -> "the settings of 'network' and the faults of links affected no message, since all traffic"

@@ -72,4 +72,22 @@ public record RunResult(
                 warnings,
                 thrown);
     }
+
+    /** This result as a vacuous one, with further verdicts that say why. */
+    RunResult vacuous(Verdict... reasons) {
+        return new RunResult(
+                scenario,
+                Status.VACUOUS,
+                digest,
+                marks,
+                virtualNanos,
+                ImmutableList.<Verdict>builder().addAll(verdicts).add(reasons).build(),
+                ledger,
+                metrics,
+                roles,
+                sections,
+                theory,
+                warnings,
+                thrown);
+    }
 }

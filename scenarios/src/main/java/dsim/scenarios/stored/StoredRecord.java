@@ -54,4 +54,9 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
     public boolean isModified() {
         return (isHashed() || origin.isAlwaysHashed()) && !RunRecord.isIntact(text, true);
     }
+
+    /** Whether the record has random faults, and is of a release up to 0.7.0. */
+    public boolean predatesChaosEditions() {
+        return DefinitionMigration.lacksChaosEdition(String.valueOf(fields.get("definition")));
+    }
 }

@@ -27,16 +27,31 @@ public record FaultEffects(boolean haveRandomFaultsMissed, boolean isStalled, Im
      * @param written the scenario before its random faults were drawn
      */
     public static FaultEffects of(RunResult result, Scenario written) {
-        boolean haveMissed =
-                result.ledger().isIdleFrom(written.faults().entries().size());
+        boolean haveMissed = written.chaos().isPresent()
+                && result.ledger().lines().stream()
+                        .skip(written.faults().entries().size())
+                        .allMatch(line -> line.affected() == 0);
         return new FaultEffects(
                 haveMissed,
-                written.hasStorm() && !haveMissed && lacksOnlyProgress(result),
+                !haveMissed && (written.hasStorm() && lacksOnlyProgress(result) || isPlanLate(result)),
                 result.ledger().lines().stream()
                         .filter(line -> written.chaos().isPresent() && line.isIdle())
                         .map(FaultReport.Line::entry)
                         .map(FaultEffects::name)
                         .collect(ImmutableList.toImmutableList()));
+    }
+
+    /** Whether the run is vacuous, and a planned fault had to wait for the holder of a role, so that its checks may have lacked time. */
+    private static boolean isPlanLate(RunResult result) {
+        return result.outcome() == Status.VACUOUS
+                && result.ledger().lines().stream().anyMatch(line -> {
+                    FaultSchedule.Entry fault = line.entry();
+                    boolean hasFixedTime = fault.when().isEmpty()
+                            && fault.waitForSend().isZero()
+                            && fault.fault().singleMessage().isEmpty();
+                    return hasFixedTime
+                            && line.armedAtNanos().orElse(0) > fault.at().toNanos();
+                });
     }
 
     /** A check can also be vacuous because dsim could not read or decide its evidence. A storm is no excuse for that. */

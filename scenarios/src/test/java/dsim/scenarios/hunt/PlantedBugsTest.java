@@ -33,7 +33,7 @@ class PlantedBugsTest {
         Multiset<Bug> without = found("{}");
         System.out.println("bugs found in " + TRIALS + " trials, by a storm: " + byStorm + ", without: " + without);
 
-        assertTrue(byStorm.size() >= 6 * TRIALS, byStorm::toString);
+        assertTrue(byStorm.size() >= 7 * TRIALS, byStorm::toString);
         assertTrue(byStorm.elementSet().size() >= 8, byStorm::toString);
         assertTrue(byStorm.size() > 2 * without.size(), without::toString);
     }

@@ -200,26 +200,31 @@ class StormTest {
     }
 
     @Test
-    void shrinksByWholeHabitsFirst() {
+    void shrinksByWholeKindsFirst() {
         String yaml = "{stop: {at: 200s}, nodes: {p: {run: bully, count: 4}}, expect: [{always: at-most-one-leader}], "
-                + STORM;
+                + "chaos: {storm: true, kinds: [partition, duplicate]}}";
         Shrinker.Failing first =
                 Shrinker.explicit(draft(yaml), hunt(yaml).firstFailing().orElseThrow(), "a test");
-        int all = first.draft().list("faults").size();
-        List<Integer> removed = new ArrayList<>();
+
+        List<String> runs = new ArrayList<>();
+        List<Integer> runsUntilKnown = new ArrayList<>();
 
         Shrinker.Failing last = Shrinker.shrink(first, event -> {}, () -> false, new Shrinker.Listener() {
             @Override
-            public void onProgress(String size) {}
+            public void onProgress(String size) {
+                runs.add(size);
+            }
 
             @Override
             public void onSmaller(Shrinker.Failing smaller) {
-                removed.add(all - smaller.draft().list("faults").size());
+                if (!smaller.needed().isEmpty()) {
+                    runsUntilKnown.add(runs.size());
+                }
             }
         });
 
-        int atFirst = removed.stream().filter(count -> count > 0).findFirst().orElseThrow();
-        assertTrue(first.habits().stream().anyMatch(habit -> habit.size() == atFirst));
+        assertEquals(List.of(FaultKind.PARTITION), last.needed());
+        assertTrue(runsUntilKnown.get(0) <= 3, runsUntilKnown::toString);
         assertFalse(last.result().scenario().faults().entries().stream().anyMatch(FaultSchedule.Entry::mayBeIdle));
     }
 

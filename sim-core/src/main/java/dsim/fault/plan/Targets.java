@@ -2,14 +2,17 @@ package dsim.fault.plan;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the nodes that the faults of one run aim at, so that the simulator and a live run hit the same nodes. */
 public final class Targets {
@@ -17,6 +20,10 @@ public final class Targets {
     private final StreamKey random;
     private final Function<String, List<Address>> holders;
     private List<Address> lastCrashed = ImmutableList.of();
+    private boolean hasRandomFault;
+
+    /** The planned faults that are due, but have not begun, in the order in which they became due. */
+    private final List<FaultSchedule.Entry> waiting = new ArrayList<>();
 
     /** Creates the targets of a run, given its seed and a function that returns the present holders of a role. */
     public Targets(Seed seed, Function<String, List<Address>> holders) {
@@ -24,9 +31,68 @@ public final class Targets {
         this.holders = holders;
     }
 
-    /** Notes the nodes that a fault has taken down, for {@link Target.LastCrashed}. */
-    public void onCrash(List<Address> nodes) {
-        lastCrashed = nodes.isEmpty() ? lastCrashed : nodes;
+    /** Notes the nodes that a fault has taken down. {@link Target.LastCrashed} means the last planned crash. */
+    public void onCrash(FaultSchedule.Entry fault, List<Address> nodes) {
+        lastCrashed = nodes.isEmpty() || fault.isRandom() ? lastCrashed : nodes;
+    }
+
+    /** Returns whether a fault that is due begins now. Otherwise, ask again when it no longer {@link #mustWait}. */
+    public boolean admits(FaultSchedule.Entry fault) {
+        hasRandomFault |= fault.isRandom();
+        if (!mustWait(fault)) {
+            waiting.remove(fault);
+            return true;
+        } else if (!waiting.contains(fault)) {
+            waiting.add(fault);
+        }
+        return false;
+    }
+
+    /**
+     * Whether a planned fault has to wait for the next holder of its role, because random faults may have removed the holder. A fault
+     * that refers to an earlier fault, as a restart does, waits as long as the earlier fault.
+     */
+    public boolean mustWait(FaultSchedule.Entry entry) {
+        if (!hasRandomFault || entry.isRandom()) {
+            return false;
+        }
+        Fault fault = entry.fault();
+        List<Target> named = of(fault).stream().flatMap(Targets::leaves).toList();
+        boolean refersBack = fault instanceof Fault.Restart
+                || fault instanceof Fault.Heal
+                || named.contains(new Target.LastCrashed());
+        return refersBack && !waiting.isEmpty() && !waiting.get(0).equals(entry)
+                || !entry.mayBeIdle() && named.stream().anyMatch(this::isUnsettledRole);
+    }
+
+    /** A deposed leader that a random fault has cut off still claims the role, but the plan means only one leader. */
+    private boolean isUnsettledRole(Target target) {
+        if (!(target instanceof Target.Holders role)) {
+            return false;
+        }
+        int count = holders.apply(role.role()).size();
+        return count == 0 || count > 1 && role.role().equals("leader");
+    }
+
+    /** The targets of a fault, in the order in which a scenario names them. */
+    public static List<Target> of(Fault fault) {
+        if (fault instanceof Fault.OfNodes ofNodes) {
+            return ImmutableList.of(ofNodes.nodes());
+        } else if (fault instanceof Fault.OfLinks links) {
+            return ImmutableList.of(links.from(), links.to());
+        } else if (fault instanceof Fault.Split split) {
+            return ImmutableList.of(split.nodes());
+        }
+        return fault instanceof Fault.Partition partition ? partition.blocks() : ImmutableList.of();
+    }
+
+    private static Stream<Target> leaves(Target target) {
+        if (target instanceof Target.Union union) {
+            return union.parts().stream().flatMap(Targets::leaves);
+        } else if (target instanceof Target.Pick pick) {
+            return leaves(pick.of());
+        }
+        return target instanceof Target.Share share ? leaves(share.of()) : Stream.of(target);
     }
 
     /**

@@ -2,6 +2,7 @@ package dsim.algorithms.gossip.lab;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.Tolerance;
 import dsim.algorithms.gossip.lab.LabMessage.Form;
 import dsim.algorithms.gossip.lab.LabMessage.Say;
 import dsim.algorithms.gossip.metrics.GossipMetrics;
@@ -23,6 +24,8 @@ public final class Lab {
     public static Algorithm<?, ?, ?> seed() {
         return Algorithm.named("gossip-lab-seed", LabSeed.Config.class, LabMessage.class, LabSeed::new)
                 .summary("a gossip seed for peers of published programs")
+                // A seed keeps its list in memory only.
+                .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .revision(2, JSON_CORRECTION)
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
@@ -52,6 +55,7 @@ public final class Lab {
     public static Algorithm<?, ?, ?> peer() {
         return Algorithm.named("gossip-lab-peer", LabPeer.Config.class, LabMessage.class, LabPeer::new)
                 .summary("a gossip peer for networks of published programs")
+                .tolerates((config, nodes) -> config.detection().tolerance())
                 .revision(2, JSON_CORRECTION)
                 .revision(3, "a neighbour that answers before the next request is alive")
                 .revision(4, LIST_CORRECTION)

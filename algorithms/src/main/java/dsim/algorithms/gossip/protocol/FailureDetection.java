@@ -1,7 +1,15 @@
 package dsim.algorithms.gossip.protocol;
 
+import static dsim.fault.FaultKind.CLOCK;
+import static dsim.fault.FaultKind.DUPLICATE;
+import static dsim.fault.FaultKind.PAUSE;
+import static dsim.fault.FaultKind.REORDER;
+import static dsim.fault.FaultKind.SLOW;
+
 import com.google.common.collect.Comparators;
 import dsim.algorithm.Param;
+import dsim.algorithm.Tolerance;
+import dsim.fault.FaultKind;
 import dsim.network.Units;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,5 +56,12 @@ public record FailureDetection(
                 .filter(every -> misses == 1)
                 .map(every -> Comparators.max(answerWithin, every.minusNanos(1000)))
                 .orElse(answerWithin);
+    }
+
+    /** The faults that a peer tolerates. It passes a message on only once, so a peer that is down or cut off misses the message. */
+    public Tolerance tolerance() {
+        return Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK)
+                .forCheck("no-duplicate-delivery", FaultKind.values())
+                .withTimeout(livenessEvery.filter(any -> misses > 1).orElse(answerWithin));
     }
 }

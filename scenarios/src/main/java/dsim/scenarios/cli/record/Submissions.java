@@ -30,6 +30,7 @@ import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
 import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.TreeDifference;
@@ -270,6 +271,11 @@ public final class Submissions {
                 network.remove("tcp-timeout");
             }
             tree.mappingsIn("nodes").values().forEach(group -> group.remove("edition"));
+            if (tree.value("chaos").orElse(null) instanceof Tree.Mapping chaos && stored.predatesChaosEditions()) {
+                chaos.remove("edition");
+                // These defaults of a storm were written out.
+                chaos.entries().values().removeIf(entry -> List.of("[]", "0s").contains(FlowText.of(entry.value())));
+            }
             return ProgramPaths.withoutDirectories(tree);
         });
     }

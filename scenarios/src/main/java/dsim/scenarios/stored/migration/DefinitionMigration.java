@@ -18,12 +18,16 @@ public final class DefinitionMigration {
 
     private static final Pattern PROGRAM = Pattern.compile("(?m)^    (python|java):");
 
+    /** The section {@code chaos} of a release up to 0.7.0. */
+    private static final Pattern CHAOS_WITHOUT_EDITION = Pattern.compile("(?m)^chaos:$(?!(?:\\n .*)*\\n  edition:)");
+
     private DefinitionMigration() {}
 
     /** The definition that means now what the stored one meant in its format. */
     public static String from(long format, String stored) {
         String definition =
                 namesTcpModel(stored) ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp: simple");
+        definition = CHAOS_WITHOUT_EDITION.matcher(definition).replaceFirst("$0\n  edition: 1");
         if (format != 1) {
             return WITHOUT_EDITION.matcher(definition).replaceAll("$0\n    edition: 1");
         }
@@ -46,5 +50,9 @@ public final class DefinitionMigration {
                 .skip(1)
                 .takeWhile(line -> line.startsWith(" "))
                 .anyMatch(line -> line.startsWith("  tcp:"));
+    }
+
+    public static boolean lacksChaosEdition(String stored) {
+        return CHAOS_WITHOUT_EDITION.matcher(stored).find();
     }
 }

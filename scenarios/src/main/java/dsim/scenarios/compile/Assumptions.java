@@ -1,0 +1,49 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithm.Tolerance;
+import dsim.fault.FaultKind;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Group;
+import java.util.List;
+
+/** The faults that one group of a scenario tolerates. Programs declare nothing, so they count as tolerating all faults. */
+public record Assumptions(Group group, Tolerance tolerance) {
+
+    public static ImmutableList<Assumptions> of(List<Group> groups) {
+        return groups.stream()
+                .map(group -> {
+                    int nodes = groups.stream()
+                            .filter(other -> other.algorithm().equals(group.algorithm()))
+                            .mapToInt(Group::size)
+                            .sum();
+                    return new Assumptions(
+                            group, group.algorithm().tolerance(group.program().config(), nodes));
+                })
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** Whether the group should pass all these checks in spite of a kind of fault. */
+    public boolean tolerates(FaultKind kind, List<ExpectationSpec> claims) {
+        return claims.isEmpty()
+                ? tolerance.kinds().contains(kind)
+                : claims.stream()
+                        .allMatch(claim -> tolerance
+                                .ofChecks()
+                                .getOrDefault(subject(claim), tolerance.kinds())
+                                .contains(kind));
+    }
+
+    private static String subject(ExpectationSpec claim) {
+        if (claim instanceof ExpectationSpec.Always always) {
+            return always.check().name();
+        } else if (claim instanceof ExpectationSpec.Eventually eventually) {
+            return eventually.check().name();
+        } else if (claim instanceof ExpectationSpec.Finally last) {
+            return last.check().name();
+        } else if (claim instanceof ExpectationSpec.Sometimes sometimes) {
+            return sometimes.check().name();
+        }
+        return claim instanceof ExpectationSpec.AtEnd bound ? bound.measure().name() : "linearizable";
+    }
+}

@@ -1,0 +1,127 @@
+package dsim.scenarios.model;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.Tolerance;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.fault.FaultSchedule.Entry;
+import dsim.fault.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Removes the crashes of a storm that would take down more nodes of an algorithm than it tolerates. Planned crashes count too. */
+final class DownLimit {
+
+    private record Outage(Duration from, Optional<Duration> to, long nodes) {
+        boolean overlaps(Outage other) {
+            return isAfterStartOf(other) && other.isAfterStartOf(this);
+        }
+
+        private boolean isAfterStartOf(Outage other) {
+            return to.map(end -> end.compareTo(other.from) >= 0).orElse(true);
+        }
+    }
+
+    private final Scenario scenario;
+    private final Algorithm<?, ?, ?> algorithm;
+    private final ImmutableSet<Address> nodes;
+    private final Tolerance tolerance;
+
+    private DownLimit(Scenario scenario, Group group) {
+        this.scenario = scenario;
+        this.algorithm = group.algorithm();
+        this.nodes = scenario.groupsThatRun(algorithm).stream()
+                .flatMap(each -> each.addresses().stream())
+                .collect(ImmutableSet.toImmutableSet());
+        this.tolerance = algorithm.tolerance(group.program().config(), nodes.size());
+    }
+
+    /** The drawn faults that all groups of a scenario tolerate. */
+    static FaultSchedule applyAll(Scenario scenario, FaultSchedule drawn) {
+        FaultSchedule kept = drawn;
+        for (Group group : scenario.groups()) {
+            kept = new DownLimit(scenario, group).apply(kept);
+        }
+        return kept;
+    }
+
+    private FaultSchedule apply(FaultSchedule drawn) {
+        if (tolerance.downAtOnce() == Integer.MAX_VALUE && tolerance.repair().isZero()) {
+            return drawn;
+        }
+        List<Outage> outages = new ArrayList<>(Lists.transform(scenario.faults().entries(), this::outage));
+        ImmutableList.Builder<Entry> kept = ImmutableList.builder();
+        for (Entry fault : drawn.entries()) {
+            if (outage(fault).nodes() == 0) {
+                kept.add(fault);
+                continue;
+            }
+            Entry crash = longEnough(fault);
+            Outage outage = outage(crash);
+            long down = outage.nodes()
+                    + outages.stream()
+                            .filter(outage::overlaps)
+                            .mapToLong(Outage::nodes)
+                            .sum();
+            if (down <= tolerance.downAtOnce()
+                    && end(crash)
+                                    .orElseThrow()
+                                    .compareTo(scenario.chaos().orElseThrow().to())
+                            <= 0) {
+                outages.add(outage);
+                kept.add(crash);
+            }
+        }
+        return new FaultSchedule(kept.build());
+    }
+
+    private Entry longEnough(Entry crash) {
+        return new Entry(
+                crash.at(),
+                crash.lasting().map(lasting -> Comparators.max(lasting, tolerance.repair())),
+                crash.fault(),
+                crash.mayBeIdle(),
+                crash.text(),
+                crash.when(),
+                crash.isRandom(),
+                crash.waitForSend());
+    }
+
+    private Outage outage(Entry entry) {
+        long hit =
+                entry.fault() instanceof Fault.OfNodes fault && fault.kind().takesDown() ? mostHit(fault.nodes()) : 0;
+        return new Outage(entry.at(), end(entry).map(end -> end.plus(tolerance.repair())), hit);
+    }
+
+    /** The latest end of a fault; empty if it is not known before the run. */
+    private static Optional<Duration> end(Entry fault) {
+        return fault.lasting()
+                .filter(any -> fault.when().isEmpty())
+                .map(fault.at().plus(fault.waitForSend())::plus);
+    }
+
+    /** How many of the algorithm's nodes a target may select. A role counts as one node. */
+    private long mostHit(Target target) {
+        if (target instanceof Target.Nodes named) {
+            return named.addresses().stream().filter(nodes::contains).count();
+        } else if (target instanceof Target.Holders holders) {
+            return algorithm.roles().stream()
+                    .filter(role -> role.name().equals(holders.role()))
+                    .count();
+        } else if (target instanceof Target.Pick pick) {
+            return Math.min(pick.count(), mostHit(pick.of()));
+        } else if (target instanceof Target.Share share) {
+            return (long) Math.ceil(share.ratio() * (double) mostHit(share.of()));
+        }
+        return target instanceof Target.Union union
+                ? union.parts().stream().mapToLong(this::mostHit).sum()
+                : 1;
+    }
+}

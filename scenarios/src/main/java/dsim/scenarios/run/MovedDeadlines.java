@@ -1,0 +1,103 @@
+package dsim.scenarios.run;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.check.Condition;
+import dsim.check.Eventually;
+import dsim.check.Trigger;
+import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
+import dsim.fault.plan.Holds;
+import dsim.scenarios.compile.Triggers;
+import dsim.scenarios.model.ExpectationSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Sets the deadlines of a run that has both planned and random faults. A deadline begins at its own event, or at the end of the random
+ * faults if that is later.
+ *
+ * <p>That can move a deadline into a planned fault, from which the scenario never demanded so quick a recovery. Such a deadline is
+ * disturbed, and lasts until the end of the run.
+ */
+final class MovedDeadlines {
+
+    private final FaultSchedule all;
+    private final FaultSchedule planned;
+    private final FaultSchedule random;
+    private Optional<Supplier<FaultReport>> effects = Optional.empty();
+
+    MovedDeadlines(FaultSchedule all) {
+        this.all = all;
+        this.planned =
+                new FaultSchedule(ImmutableList.copyOf(Iterables.filter(all.entries(), fault -> !fault.isRandom())));
+        this.random =
+                new FaultSchedule(ImmutableList.copyOf(Iterables.filter(all.entries(), FaultSchedule.Entry::isRandom)));
+    }
+
+    /** Takes the times of the planned faults from the run, since a fault may have to wait. */
+    void follow(Supplier<FaultReport> ofRun) {
+        effects = Optional.of(ofRun);
+    }
+
+    /** Whether a deadline of this check can begin at the end of a fault, when a quiescent run has no more events. */
+    boolean waitsForFaults(ExpectationSpec.Eventually claim) {
+        return claim.after().equals(Trigger.CALM) || !random.entries().isEmpty();
+    }
+
+    /** Creates the check. If only random faults can cause its event, it is also judged with the seeds that lack the event. */
+    Eventually check(String name, Condition condition, ExpectationSpec.Eventually claim) {
+        if (random.entries().isEmpty()) {
+            return new Eventually(name, condition, claim.within(), claim.after(), all.end());
+        }
+        Trigger after = Triggers.mayHappen(claim.after().word(), planned) ? claim.after() : Trigger.START_OF_RUN;
+        long overAt = random.end().toNanos();
+        Eventually check = new Eventually(name, condition, claim.within(), after, all.end());
+        check.moveDeadlines(
+                overAt,
+                (trigger, deadline) -> after.equals(Trigger.CALM)
+                        ? periods().anyMatch(fault -> fault.to() > trigger)
+                        : trigger < overAt
+                                && periods()
+                                        .anyMatch(fault -> fault.from() != trigger
+                                                && fault.from() <= deadline
+                                                && fault.to() > trigger));
+        return check;
+    }
+
+    private record Period(long from, long to) {}
+
+    /** The periods of the planned faults. A fault that nothing ends is over when it begins. */
+    private Stream<Period> periods() {
+        Optional<FaultReport> report = effects.map(Supplier::get);
+        List<Period> periods = new ArrayList<>();
+        for (int i = 0; i < all.entries().size(); i++) {
+            FaultSchedule.Entry fault = all.entries().get(i);
+            if (!fault.isRandom()) {
+                OptionalLong begun =
+                        report.isPresent() ? report.get().lines().get(i).armedAtNanos() : OptionalLong.empty();
+                long from = begun.orElse(fault.at().toNanos());
+                periods.add(new Period(
+                        from,
+                        fault.lasting()
+                                .map(lasting -> from + lasting.toNanos())
+                                .orElse(Math.max(from, plannedEnd(fault)))));
+            }
+        }
+        return periods.stream();
+    }
+
+    /** The time of the restart or the heal that follows a fault; 0 if there is none. */
+    private long plannedEnd(FaultSchedule.Entry fault) {
+        return planned.entries().stream()
+                .filter(later ->
+                        Holds.mayEnd(later.fault(), fault) && later.at().compareTo(fault.at()) >= 0)
+                .mapToLong(later -> later.at().toNanos())
+                .min()
+                .orElse(0);
+    }
+}

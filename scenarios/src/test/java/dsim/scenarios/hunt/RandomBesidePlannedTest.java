@@ -1,0 +1,129 @@
+package dsim.scenarios.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Lists;
+import dsim.document.Status;
+import dsim.fault.FaultKind;
+import dsim.random.Seed;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Random faults never change what the user has planned. The key {@code random} puts each random fault where it hurts most. */
+class RandomBesidePlannedTest {
+
+    private static final String BULLY =
+            "{stop: {at: 40s}, network: {latency: 10ms}, nodes: {p: {run: bully, count: 4, params: {answer-within: 1s}}}, ";
+    private static final Set<TraceEvent.Kind> OF_LIFE =
+            Set.of(TraceEvent.Kind.START, TraceEvent.Kind.CRASH, TraceEvent.Kind.PAUSE, TraceEvent.Kind.RESUME);
+
+    private static Scenario scenario(String planned, String random, String check) {
+        return Scenario.parse(BULLY + "faults: [" + planned + ", {" + random
+                + ", random: true, may-be-idle: true}], expect: [" + check + "]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {at: 5s, crash: p1}                                      | at: 4s, for: 2s, crash: p1 | 4 CRASH p1
+        {at: 5s, for: 4s, crash: p1}                             | at: 4s, for: 2s, crash: p1 | 4 CRASH p1, 9 START p1
+        {at: 5s, crash: p1}, {at: 9s, restart: last-crashed}     | at: 6s, for: 5s, crash: p2 | 5 CRASH p1, 6 CRASH p2, 9 START p1, 11 START p2
+        {at: 5s, crash: p1}, {at: 9s, restart: p, state: lost}   | at: 6s, for: 5s, crash: p2 | 5 CRASH p1, 6 CRASH p2, 9 START p1, 11 START p2
+        {at: 5s, for: 4s, pause: p1}                             | at: 6s, for: 1s, crash: p1 | 5 PAUSE p1, 9 RESUME p1
+        {at: 5s, for: 4s, pause: p1}                             | at: 4s, for: 2s, crash: p1 | 4 CRASH p1, 5 START p1, 5 PAUSE p1, 9 RESUME p1
+        {at: 5s, crash: leader}                                  | at: 4.9s, for: 0.2s, pause: p4 | 4 PAUSE p4, 5 RESUME p4, 5 CRASH p4
+        {at: 5s, crash: leader}, {at: 6s, restart: last-crashed} | at: 4s, for: 4s, crash: p  | 4 CRASH p1, 4 CRASH p2, 4 CRASH p3, 4 CRASH p4, 8 START p1, 8 START p2, 8 START p3, 8 START p4, 8 CRASH p4, 8 START p4
+        {at: 15s, crash: leader}                                 | at: 4s, for: 16s, partition: {blocks: [p4, all]} | 20 CRASH p4
+        """)
+    void leavesThePlanItsNodes(String planned, String random, String expected) {
+        List<String> life = new ArrayList<>();
+
+        RunResult result = ScenarioRun.evaluate(scenario(planned, random, ""), event -> {
+            if (event.timeNanos() > 0 && OF_LIFE.contains(event.kind())) {
+                life.add(event.timeNanos() / 1_000_000_000 + " " + event.kind().name() + " "
+                        + event.node().host());
+            }
+        });
+
+        assertEquals(expected, String.join(", ", life));
+        assertEquals(Status.PASS, result.outcome());
+    }
+
+    /** The third column is the check's own deadline, and the last column the time in milliseconds at which the check fails. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {at: 20s, crash: leader}                             | at: 1s, for: 7s, duplicate: {between: [p, p], p: 50%}    | within: 500ms               |
+        {at: 20s, crash: leader}                             | at: 1s, for: 19.2s, duplicate: {between: [p, p], p: 50%} | within: 500ms               |
+        {at: 5s, for: 20s, partition: {of: p, into: 2}}      | at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}   | within: 500ms               |
+        {at: 5s, partition: {of: p, into: 2}}, {at: 25s, heal: all}, {at: 1s, for: 1s, crash: p1} | at: 14s, for: 1s, crash: p1 | within: 5s, after: crash |
+        {at: 20s, crash: leader}                             | at: 1s, for: 7s, duplicate: {between: [p, p], p: 50%}    | within: 500ms, after: crash | 20500
+        {at: 20s, crash: leader}                             | at: 1s, for: 7s, crash: p                                | within: 1ms                 | 8001
+        {at: 5s, crash: p4}                                  | at: 4s, for: 20s, pause: p                               | within: 5s, after: crash    |
+        {at: 5s, crash: p4}                                  | at: 4s, for: 20s, pause: p                               | within: 1ms, after: crash   | 24001
+        {at: 5s, partition: {of: p, into: 2}}                | at: 1s, for: 14s, pause: p1                              | within: 5s                  | 40000
+        """)
+    void beginsADeadlineAtItsEventOrAfterTheRandomFaults(String planned, String random, String deadline, Long failsAt) {
+        RunResult result =
+                ScenarioRun.evaluate(scenario(planned, random, "{eventually: leader-agreed, " + deadline + "}"));
+
+        assertEquals(failsAt == null ? Status.PASS : Status.FAIL, result.outcome());
+        assertEquals(Optional.ofNullable(failsAt), Failure.of(result).map(failure -> failure.atNanos() / 1_000_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{storm: true, kinds: []}", "{storm: true, edition: 1}"})
+    void runsAndJudgesTheSameWhenTheFaultsAreListed(String chaos) {
+        ScenarioDraft draft = draft(
+                "faults: [{at: 5s, crash: leader}, {at: 9s, restart: last-crashed}], expect: [{eventually: leader-agreed, within: 1s, after: crash}], chaos: "
+                        + chaos);
+
+        for (int seed = 1; seed <= 20; seed++) {
+            Scenario scenario = draft.compile().orElseThrow().withSeed(Seed.of(seed));
+            RunResult drawn = ScenarioRun.evaluate(scenario);
+            RunResult listed = ScenarioRun.evaluate(
+                    Shrinker.listed(draft, scenario, "").compile().orElseThrow());
+
+            assertEquals(drawn.digest(), listed.digest(), "seed " + seed);
+            assertEquals(Failure.of(drawn), Failure.of(listed), "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{at: 5s, crash: p4}, {at: 15s, restart: p4}",
+                "{at: 5s, partition: {blocks: [p4, all]}}, {at: 15s, heal: all}"
+            })
+    void neverShrinksATemporaryFaultToAPermanentOne(String faults) {
+        ScenarioDraft draft =
+                draft("faults: [" + faults + "], expect: [{eventually: leader-agreed, within: 1ms, after: calm}]");
+
+        Shrinker.Failing smallest =
+                Shrinker.shrink(Shrinker.explicit(draft, Seed.of(1), "a test"), event -> {}, () -> false, size -> {});
+
+        List<FaultKind> kinds = Lists.transform(
+                smallest.result().scenario().faults().entries(),
+                fault -> fault.fault().kind());
+        assertEquals(kinds.contains(FaultKind.CRASH), kinds.contains(FaultKind.RESTART), kinds::toString);
+        assertTrue(!kinds.contains(FaultKind.PARTITION) || kinds.contains(FaultKind.HEAL), kinds::toString);
+    }
+
+    private static ScenarioDraft draft(String rest) {
+        return new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("s.yaml", BULLY + rest + "}")
+                .draft()
+                .orElseThrow();
+    }
+}

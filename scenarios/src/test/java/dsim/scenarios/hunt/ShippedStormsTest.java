@@ -1,0 +1,102 @@
+package dsim.scenarios.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.document.Status;
+import dsim.random.Seed;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.trial.LocalExecutor;
+import dsim.scenarios.trial.Outcomes;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A storm fails no correct shipped scenario, and finds the bug of each exercise. */
+@Tag("proof")
+class ShippedStormsTest {
+
+    private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
+    private static final int SEEDS = 100;
+    private static final int NODES_MAX = 20;
+
+    private static Scenario stormed(String name, String... set) {
+        Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.empty(), ImmutableMap.of())
+                .withSet("chaos.storm=true");
+        return new ScenarioReader(REGISTRY)
+                .read(name + ".yaml", REGISTRY.scenarios(), overrides)
+                .orThrow();
+    }
+
+    private static Hunt.Result hunt(Scenario scenario, boolean isSearch) {
+        SeedSearch search = new SeedSearch(new Hunt(scenario, "", Seed.of(1), SEEDS, isSearch, false));
+        search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
+        return search.result();
+    }
+
+    static Stream<String> exercises() {
+        return REGISTRY.scenarios().names().stream().filter(name -> name.contains("-bug-"));
+    }
+
+    /** A scenario is small if it has few nodes, and moves no large file. */
+    @Test
+    void failsNoSmallCorrectScenarioAndTestsMostOfThem() {
+        Map<String, Status> verdicts = new TreeMap<>();
+
+        for (String name : REGISTRY.scenarios().names()) {
+            Scenario scenario = stormed(name);
+            if (!name.matches(".*-bug-.*|torrent-.*|file-.*")
+                    && scenario.groups().stream().mapToInt(Group::size).sum() <= NODES_MAX) {
+                Hunt.Result result = hunt(scenario, false);
+                verdicts.put(
+                        name,
+                        result.failures().isEmpty() && scenario.claims().isEmpty()
+                                ? Status.VACUOUS
+                                : result.outcomes().verdict(Outcomes.Demand.EVERY_RUN));
+            }
+        }
+
+        System.out.println("storms on " + verdicts.size() + " scenarios, not passed: "
+                + Maps.filterValues(verdicts, verdict -> verdict != Status.PASS));
+        assertEquals(Map.of(), Maps.filterValues(verdicts, Status.FAIL::equals));
+        assertTrue(Collections.frequency(verdicts.values(), Status.PASS) >= 30, verdicts::toString);
+    }
+
+    @ParameterizedTest
+    @MethodSource("exercises")
+    void failsAnExerciseOnlyWithItsBug(String name) {
+        Scenario wrong = stormed(name);
+        Scenario mended = stormed(
+                name,
+                wrong.groups().stream()
+                        .filter(group -> !group.runs().matches("time-server|gossip-seed"))
+                        .map(group -> "nodes." + group.name() + ".params.bug=none")
+                        .toArray(String[]::new));
+
+        assertEquals(1, hunt(wrong, true).failures().size());
+        assertEquals(Map.of(), hunt(mended, false).failures());
+    }
+
+    @Test
+    void findsABugAboutAsOftenInARunThatIsTenTimesAsLong() {
+        int inShort = hunt(stormed("raft-bug-lost-vote"), false).failures().size();
+        int inLong = hunt(stormed("raft-bug-lost-vote", "stop.at=100s", "chaos.to=90s"), false)
+                .failures()
+                .size();
+
+        assertTrue(inShort > 0 && 5 * inLong >= 4 * inShort, inShort + " and " + inLong);
+    }
+}
