@@ -1,0 +1,99 @@
+#!/usr/bin/python3
+"""Times the same simulations in dsim, SimGrid and SimPy. The method is in ../docs/performance.md."""
+
+import argparse
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
+
+HERE = Path(__file__).resolve().parent
+NEEDS = "The comparison needs a built dsim, and Debian's g++, libsimgrid-dev, libboost-dev and python3-simpy3."
+MESSAGES = 200_000
+
+# The size is the same as in election.yaml.
+# Each running node asks all higher nodes, the running ones answer, and the winner tells all others.
+NODES = 16
+ELECTION_MESSAGES = NODES * (NODES - 1) // 2 + (NODES - 1) * (NODES - 2) // 2 + NODES - 1
+
+Command = list[object]
+
+
+class Sample(NamedTuple):
+    messages: int
+    time: float
+
+
+def call(command: Command) -> str:
+    words = [str(word) for word in command]
+    try:
+        return subprocess.run(words, capture_output=True, text=True, check=True).stdout
+    except subprocess.CalledProcessError as error:
+        sys.exit(f"{' '.join(words)} failed:\n{error.stdout}{error.stderr}\n{NEEDS}")
+    except OSError as error:
+        sys.exit(f"{error}\n{NEEDS}")
+
+
+def microseconds_per_message(command: Command) -> Sample:
+    messages, seconds = call(command).split()
+    return Sample(int(messages), 1e6 * float(seconds) / int(messages))
+
+
+def seconds_of_command(command: Command) -> Sample:
+    start = time.perf_counter()
+    output = call(command)
+    seconds = time.perf_counter() - start
+    messages = json.loads(output)["metrics"]["messages.sent"] if "--json" in command else output.split()[0]
+    return Sample(int(messages), seconds)
+
+
+def compare(
+    title: str, commands: list[Command], measure: Callable[[Command], Sample], messages: int, rounds: int
+) -> None:
+    """Runs the commands in turns, checks that each sends the expected messages, and prints a row of median times."""
+    times: list[list[float]] = [[] for _ in commands]
+    for _ in range(rounds):
+        for command, own_times in zip(commands, times):
+            sample = measure(command)
+            if sample.messages != messages:
+                sys.exit(f"{' '.join(map(str, command))} sent {sample.messages} messages instead of {messages}.")
+            own_times.append(sample.time)
+    print(f"| {title} | {messages:,} |", *(f"{statistics.median(each):.2f} |" for each in times), flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, epilog=NEEDS)
+    parser.add_argument("--dsim", type=Path, default=HERE.parent / "target", help="the folder with dsim and dsim.jar")
+    parser.add_argument("--rounds", type=int, default=3, help="how often each program is measured (default: 3)")
+    options = parser.parse_args()
+    if options.rounds < 1:
+        parser.error("--rounds must be at least 1")
+    launcher, jar = options.dsim.resolve() / "dsim", options.dsim.resolve() / "dsim.jar"
+
+    with tempfile.TemporaryDirectory() as build:
+        os.chdir(build)  # dsim saves its runs in the working directory.
+        call([launcher, "--version"])  # The first call prepares an archive of classes.
+        call(["javac", "-proc:none", "-cp", jar, "-d", build, HERE / "OnDsim.java"])
+        call(["g++", "-std=c++17", "-O2", "-o", f"{build}/on_simgrid", HERE / "on_simgrid.cpp", "-lsimgrid"])
+        dsim: Command = ["java", "-XX:+UseSerialGC", "-Xmn64m", "-cp", f"{jar}:{build}", "OnDsim"]
+        peers: list[Command] = [[f"{build}/on_simgrid"], [sys.executable, HERE / "on_simpy.py"]]
+
+        print("| task | messages | dsim | SimGrid | SimPy |\n| --- | --- | --- | --- | --- |")
+        for clients in (10, 1000):
+            sizes = [clients, MESSAGES // 2 // clients]
+            commands = [[*dsim, *sizes], *([*peer, "requests", *sizes] for peer in peers)]
+            title = f"{clients:,} clients, µs per message"
+            compare(title, commands, microseconds_per_message, MESSAGES, options.rounds)
+        run: Command = [launcher, "run", HERE / "election.yaml", "--json"]
+        commands = [run, *([*peer, "election", NODES] for peer in peers)]
+        compare("one election, seconds per command", commands, seconds_of_command, ELECTION_MESSAGES, options.rounds)
+
+
+if __name__ == "__main__":
+    main()
