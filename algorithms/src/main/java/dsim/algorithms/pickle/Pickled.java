@@ -4,7 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.ByteString;
 import java.math.BigInteger;
-import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** A Python value that contains only data. Immutable, and never part of itself. */
 public sealed interface Pickled {
@@ -48,19 +49,19 @@ public sealed interface Pickled {
 
         /** The attributes, including slots. A state that is no dict counts as the attribute {@code state}. */
         public ImmutableMap<Pickled, Pickled> attributes() {
-            ImmutableMap.Builder<Pickled, Pickled> all = ImmutableMap.builder();
-            boolean hasSlots = state instanceof Tuple pair && pair.items().size() == 2;
-            for (Pickled part : hasSlots ? ((Tuple) state).items() : ImmutableList.of(state)) {
+            Map<Pickled, Pickled> all = new LinkedHashMap<>();
+            ImmutableList<Pickled> parts =
+                    state instanceof Tuple pair && pair.items().size() == 2 ? pair.items() : ImmutableList.of(state);
+            for (Pickled part : parts) {
                 if (part instanceof Dict dict
-                        && dict.entries().keySet().stream().allMatch(Text.class::isInstance)
-                        && Collections.disjoint(
-                                dict.entries().keySet(), all.buildOrThrow().keySet())) {
+                        && dict.entries().keySet().stream()
+                                .allMatch(key -> key instanceof Text && !all.containsKey(key))) {
                     all.putAll(dict.entries());
                 } else if (!(part instanceof None)) {
                     return ImmutableMap.of(of("state"), state);
                 }
             }
-            return all.buildOrThrow();
+            return ImmutableMap.copyOf(all);
         }
     }
 

@@ -57,6 +57,7 @@ public record ClassList(
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
     private static final Pattern OTHER_HEADING = Pattern.compile("(?i)name|login|user|username|id");
     private static final Pattern VALUE = Pattern.compile("[a-z][\\w.\\[\\]-]*=");
+    private static final Pattern SPLIT_NUMBER = Pattern.compile("[0-9]{1,3},[0-9]{3}");
     private static final Pattern GROUP = Pattern.compile("(?<=^nodes\\.)[\\w-]+");
     private static final Pattern PATH =
             Pattern.compile("(?i:nodes|stop|network|faults|chaos|workload|expect)[.\\[][\\w.\\[\\]-]+");
@@ -158,6 +159,13 @@ public record ClassList(
                     throw new TableException(
                             line,
                             Cells.shown(cell) + " is no PATH=VALUE; a value with a comma needs quotes around its cell");
+                } else if (!column.isEmpty()
+                        && row.size() > header.size()
+                        && SPLIT_NUMBER.matcher(cell + "," + row.get(i + 1)).matches()) {
+                    throw new TableException(
+                            line,
+                            "the row has more cells than the header. If " + cell + "," + row.get(i + 1)
+                                    + " is one number, write it without the comma. Otherwise, name every column");
                 } else {
                     String name = column.isEmpty() ? String.valueOf(i + 1) : column;
                     warnOfConflict(student, "the column " + name, cell);

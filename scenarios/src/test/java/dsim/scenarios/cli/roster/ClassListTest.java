@@ -65,7 +65,15 @@ class ClassListTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"student,values\nkim,a=1,2", "kim,a=[1, 2]", "kim a=1", "kim,--set a=1", "kim,\"a=1"})
+    @ValueSource(
+            strings = {
+                "student,values\nkim,a=1,2",
+                "kim,a=[1, 2]",
+                "kim a=1",
+                "folder,height\nkim,1,291",
+                "kim,--set a=1",
+                "kim,\"a=1"
+            })
     void refusesWhatItMightMisread(String row) {
         assertThrows(TableException.class, () -> ClassList.parse(row));
     }

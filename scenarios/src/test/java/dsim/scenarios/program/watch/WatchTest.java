@@ -79,7 +79,7 @@ class WatchTest {
         1, exit 0 / 1, exit 0 / 1, exit 1 | exceptions: fail    | ``                    | VACUOUS
         1 / 2 / 1, exit 1                 | exceptions: fail    | ``                    | FAIL
         1 / 1 / 1, exit 0                 | exceptions: fail    | ``                    | PASS
-        1 / 1 / 1, exit 1, @ 9 & 1        | exceptions: fail    | {at: 5s, for: 1s, crash: p3} | PASS
+        1 / 1 / 1, exit 1, @ 9 & 1 / 1    | exceptions: fail    | {at: 4s, crash: [p3, p4]}, {at: 5s, restart: p3} | PASS
         1 / 1 / 1, exit 1                 | exceptions: allowed | ``                    | PASS
         1 / 1 / 1, exit 1                 | edition: 6          | ``                    | PASS
         """)
