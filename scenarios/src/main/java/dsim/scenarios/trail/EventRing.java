@@ -52,4 +52,9 @@ final class EventRing {
     Stream<Step> steps() {
         return slots.stream().map(slot -> new Step(slot.event, slot.index));
     }
+
+    void clear() {
+        slots.clear();
+        bytes = 0;
+    }
 }

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** Proposes what the nodes were waiting for, if a check has failed because something did not happen. */
 final class OmissionRules {
 
+    /** Limits the search in runs with many nodes. */
+    private static final int CHANNELS_MAX = 200;
+
     private final Ranking ranking;
     private final Steps steps;
     private final Complaint complaint;
@@ -78,6 +81,7 @@ final class OmissionRules {
     private void showRetries() {
         List<Step> retries = Steps.firstOfEach(steps.messages.reverse().stream(), Step::channel)
                 .filter(last -> last.isRepetition)
+                .limit(CHANNELS_MAX)
                 .flatMap(last -> steps.sentBy(last.sender()).stream()
                         .filter(step -> step.channel().equals(last.channel()))
                         .skip(1)

@@ -19,10 +19,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Keeps the events that a {@link Trail} may need. Of a long run, it keeps the latest events before the first failure. */
+/**
+ * Keeps the events that a {@link Trail} may need. Of a long run, it keeps the latest events before the first failure.
+ *
+ * <p>Keeping every message slows a run of actors down by about a quarter. So the recorder gives up on the messages of a very long run
+ * of actors. If such a run fails, the caller may repeat it with the recorder {@link #until}.
+ */
 public final class TrailRecorder implements TraceSink {
 
     private static final int EVENTS_BETWEEN_POLLS = 1024;
+    private static final int EVENTS_OF_ACTORS_MAX = 250_000;
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Sets.union(
             STATE_CHANGES,
             ImmutableSet.of(
@@ -39,6 +45,9 @@ public final class TrailRecorder implements TraceSink {
     private final Map<Address, Object> persisted = new HashMap<>();
     private Function<Payload, String> reader = Payload::text;
     private boolean isAfterFailure;
+    private boolean hasGivenUp;
+    private long eventsMax;
+    private long untilNanos = Long.MAX_VALUE;
     private long lastIndex;
     private long count;
 
@@ -50,6 +59,25 @@ public final class TrailRecorder implements TraceSink {
     public TrailRecorder(Scenario scenario, BooleanSupplier hasFailed) {
         this.checksHistory = scenario.claims().stream().anyMatch(ExpectationSpec.History.class::isInstance);
         this.hasFailed = hasFailed;
+        this.eventsMax = scenario.hasPrograms() ? Long.MAX_VALUE : EVENTS_OF_ACTORS_MAX;
+    }
+
+    /** Creates a recorder that never gives up, for a run whose time of failure is known. */
+    public static TrailRecorder until(Scenario scenario, long failureNanos) {
+        TrailRecorder recorder = new TrailRecorder(scenario, () -> false);
+        recorder.eventsMax = Long.MAX_VALUE;
+        recorder.untilNanos = failureNanos;
+        return recorder;
+    }
+
+    /** Whether the messages before a given time were kept. */
+    public boolean hasMessagesBefore(long nanos) {
+        return !hasGivenUp
+                && (!traffic.isFull()
+                        || traffic.steps()
+                                .findFirst()
+                                .filter(oldest -> oldest.atNanos() < nanos)
+                                .isPresent());
     }
 
     /** Sets the function that reads the whole text of a program's message, since its events contain only the beginning. */
@@ -62,6 +90,10 @@ public final class TrailRecorder implements TraceSink {
         lastIndex = event.index();
         if (++count % EVENTS_BETWEEN_POLLS == 0) {
             isAfterFailure = hasFailed.getAsBoolean();
+            if (count > eventsMax && !isAfterFailure && !hasGivenUp) {
+                hasGivenUp = true;
+                traffic.clear();
+            }
         }
         switch (event.kind()) {
             case PERSIST -> persisted.put(event.node(), event.subject());
@@ -79,17 +111,23 @@ public final class TrailRecorder implements TraceSink {
                 keep(changes, event);
             }
             case START, PAUSE, RESUME -> keep(changes, event);
-            default -> keep(traffic, event);
+            default -> keepTraffic(event);
         }
     }
 
     @Override
     public void onLostWithConnection(TraceEvent drop) {
-        keep(traffic, drop);
+        keepTraffic(drop);
+    }
+
+    private void keepTraffic(TraceEvent event) {
+        if (!hasGivenUp) {
+            keep(traffic, event);
+        }
     }
 
     private void keep(EventRing ring, TraceEvent event) {
-        if (!isAfterFailure || !ring.isFull()) {
+        if (event.timeNanos() <= untilNanos && (!isAfterFailure || !ring.isFull())) {
             ring.add(event, lastIndex);
         }
     }

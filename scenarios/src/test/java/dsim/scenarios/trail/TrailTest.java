@@ -79,6 +79,18 @@ class TrailTest {
     }
 
     @Test
+    void showsTheMessagesBeforeAFailureAtTheEndOfAVeryLongRun() {
+        List<String> trail = trailOf("""
+    stop: {at: 50020s}
+    nodes: {p: {run: bully, count: 4}}
+    faults: [{at: 50000s, partition: {blocks: [[p1, p2], [p3, p4]]}}]
+    expect: [{always: at-most-one-leader}]
+    """);
+
+        assertTrue(trail.contains("SEND p2 Election"), trail.toString());
+    }
+
+    @Test
     void showsBothElectionsAndTheCrashBetweenThemInAStorm(@TempDir Path directory) {
         Shell.Said said = Shell.in(directory).run("hunt", "raft-bug-lost-vote", "--storm", "--no-shrink", "--brief");
 

@@ -109,7 +109,7 @@ class PythonCommandsIT {
         "berkeley, ValueError",
         "subscriber, changed size during iteration",
         "mutex, still held it",
-        "store, no order explains"
+        "store, and later"
     })
     void findTheDefectOfEachExample(String example, String defect) {
         lab.dsim("new python e --example " + example).assertSays(0);
