@@ -40,10 +40,10 @@ final class Complaint {
     final boolean isOmission;
 
     final boolean isException;
+    final Verdict failure;
 
     private final Steps steps;
     private final MessageText texts;
-    private final Verdict failure;
 
     Complaint(FailedRun run, Steps steps, MessageText texts, List<QuotedOperation> quoted) {
         this.steps = steps;

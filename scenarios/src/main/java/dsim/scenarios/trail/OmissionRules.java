@@ -9,8 +9,10 @@ import static dsim.scenarios.trail.Ranking.POSSIBLE;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Proposes what the nodes were waiting for, if a check has failed because something did not happen. */
@@ -18,6 +20,9 @@ final class OmissionRules {
 
     /** Limits the search in runs with many nodes. */
     private static final int CHANNELS_MAX = 200;
+
+    /** A node has sent its last message at a time. A trail has to say so, since it also leaves out messages that were sent. */
+    record Silence(long sinceNanos) {}
 
     private final Ranking ranking;
     private final Steps steps;
@@ -51,6 +56,7 @@ final class OmissionRules {
                 .toList();
         List<Step> later =
                 steps.at(node).stream().filter(step -> step.atNanos() >= since).toList();
+        silence(node, since).ifPresent(step -> ranking.propose(rank + DIRECT, step));
         for (List<Step> messages :
                 List.of(sent, later.stream().filter(Step::isMessage).toList())) {
             ranking.propose(
@@ -100,5 +106,16 @@ final class OmissionRules {
                     !values.isEmpty() ? BACKGROUND : missed.isEmpty() ? POSSIBLE : LIKELY - NEXT,
                     Stream.concat(Stream.of(retry), missed.stream()));
         }
+    }
+
+    /** A step at the time of the failure, if a node has been silent for most of the time since its last change. */
+    private Optional<Step> silence(Address node, long changeNanos) {
+        long failureNanos = complaint.failure.atNanos();
+        return steps.sentBy(node).reverse().stream()
+                .findFirst()
+                .map(last -> last.origin.atNanos())
+                .filter(last -> last >= changeNanos && last - changeNanos < (failureNanos - changeNanos) / 2)
+                .map(last -> new Step(
+                        new TraceEvent().set(Kind.OBSERVATION, failureNanos, node, new Silence(last)), Long.MAX_VALUE));
     }
 }

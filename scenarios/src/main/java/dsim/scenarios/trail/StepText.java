@@ -205,6 +205,8 @@ final class StepText {
                     });
         } else if (subject instanceof FailedRun.Promotion promotion) {
             return Optional.of("becomes " + promotion.role());
+        } else if (subject instanceof OmissionRules.Silence silence) {
+            return Optional.of("has sent nothing since " + time(silence.sinceNanos()));
         } else if (subject instanceof Verdict) {
             return Optional.of("throws the exception");
         }

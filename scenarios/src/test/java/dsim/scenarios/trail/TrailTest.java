@@ -53,7 +53,8 @@ class TrailTest {
 
         List<String> afterLastChange = trail.subList(trail.lastIndexOf("OBSERVATION p1 ElectionStarted"), trail.size());
         assertTrue(
-                afterLastChange.containsAll(List.of("SEND p1 Election", "SEND p2 Ok", "SEND p2 Coordinator")),
+                afterLastChange.containsAll(
+                        List.of("SEND p1 Election", "SEND p2 Ok", "SEND p2 Coordinator", "OBSERVATION p1 Silence")),
                 trail.toString());
     }
 
