@@ -3,7 +3,6 @@ package dsim.live;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
-import dsim.actor.DisconnectReason;
 import dsim.live.control.Conversation;
 import dsim.live.control.Conversation.Stage;
 import java.nio.ByteBuffer;
@@ -26,10 +25,8 @@ final class ConversationLog {
         }
     }
 
-    void onNotConnected(Address peer, DisconnectReason reason) {
-        if (reason != DisconnectReason.TIMED_OUT) {
-            byPeer.computeIfPresent(peer, (same, known) -> known.stage() == Stage.CONNECTING ? null : known);
-        }
+    void onRefused(Address peer) {
+        byPeer.computeIfPresent(peer, (same, known) -> known.stage() == Stage.CONNECTING ? null : known);
     }
 
     /** Keeps the first bytes that the codec is about to read. */

@@ -8,6 +8,7 @@ expected: >
   which is 10 s ahead of the true time.
 
 stop: {at: 20s}
+network: {latency: 10ms}
 
 nodes:
   main: {run: berkeley, params: {gamma: 24h}}   # the first node is the master; with this gamma, it leaves out no clock

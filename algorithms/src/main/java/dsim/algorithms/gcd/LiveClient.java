@@ -78,7 +78,7 @@ final class LiveClient implements LiveObserver {
         } else if (answer.startsWith("Only local")) {
             return "; run this on its machine, with the address 127.0.0.1:" + gcd.port();
         }
-        return "";
+        return "; if that is no refusal, it may speak another protocol, so try another --dialect";
     }
 
     @Override

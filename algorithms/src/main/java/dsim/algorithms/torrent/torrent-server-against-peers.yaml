@@ -5,7 +5,7 @@ expected: >
   The server has to send 20 copies: 20 F/u_s = 268 s. Peers add their own uplinks: at least 20 F/(u_s + 20 u) = 89 s. They need up to
   40 % more than that, since at first they have little to exchange.
 
-stop: {done-between: 300s..24h}
+stop: {done-between: 300s..2h}
 
 network: {latency: 20ms, tcp: simple}   # like the formulas, without the headers and windows of TCP
 

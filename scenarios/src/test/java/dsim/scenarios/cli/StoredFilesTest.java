@@ -230,6 +230,18 @@ class StoredFilesTest {
     }
 
     @Test
+    void areAcceptedIfAShippedScenarioWasWrittenDifferentlyButHasTheSameEvents() throws IOException {
+        shell.run("run", "gcd-greetings", "--set", "nodes.g.params.listed=[m1,m2,late,silent,dead]", "--out", "same");
+        shell.run("run", "gcd-greetings", "--set", "nodes.g.params.listed=[m1,late,silent,dead]", "--out", "other");
+        for (String file : List.of("same/run.json", "other/run.json")) {
+            edit(file, text -> hashedAgain(text.replaceFirst("\"dsim\": \".*\"", "\"dsim\": \"0.6.0\"")));
+        }
+
+        shell.run("replay", "same", "--against", "gcd-greetings").assertSays(ExitCode.OK);
+        shell.run("replay", "other", "--against", "gcd-greetings").assertSays(ExitCode.FAILED);
+    }
+
+    @Test
     void ofThisBuildAreModifiedAlsoWithANewHash() throws IOException {
         edit("now/run.json", text -> hashedAgain(text.replace("\"messages.sent\": 19", "\"messages.sent\": 9")));
 

@@ -2,7 +2,6 @@ package dsim.algorithms.torrent.metrics;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Streams;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.check.ReportObserver;
@@ -24,18 +23,17 @@ public record UploadLimits(Deployment<SwarmConfig> run) implements ReportObserve
 
     @Override
     public ImmutableList<Section> sections() {
-        return Streams.zip(
-                        run.groups().stream(),
-                        Distribution.ofSwarm(run).parties().stream(),
-                        (group, party) -> group.config()
-                                .peer()
-                                .uploadLimit()
-                                .filter(limit -> Double.isFinite(party.up()) && limit < party.up())
-                                .map(limit -> party.name()))
-                .flatMap(Optional::stream)
-                .map(name ->
-                        Answer.of("Group " + name + " uses only a part of its uplink. To use all of it, raise nodes."
-                                + name + ".params.upload-limit."))
-                .collect(ImmutableList.toImmutableList());
+        ImmutableList.Builder<Section> notes = ImmutableList.builder();
+        ImmutableList<Distribution.Party> parties = Distribution.ofSwarm(run).parties();
+        for (int i = 0; i < parties.size(); i++) {
+            Distribution.Party party = parties.get(i);
+            Optional<Long> limit = run.groups().get(i).config().peer().uploadLimit();
+            if (limit.isPresent() && Double.isFinite(party.up()) && limit.get() < party.up()) {
+                notes.add(Answer.of(
+                        "Group " + party.name() + " uses only a part of its uplink. To use all of it, raise nodes."
+                                + party.name() + ".params.upload-limit."));
+            }
+        }
+        return notes.build();
     }
 }
