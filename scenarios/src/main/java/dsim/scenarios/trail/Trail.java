@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 
 /** The few events of a run that show why a check has failed: its facts, the messages that led to them, and the faults in between. */
@@ -24,6 +24,9 @@ public final class Trail {
     static final int WIDTH = 68;
 
     private static final int LONG_MESSAGES = 5;
+
+    /** The last lines of a short trail are used only for rows that are likely to matter. */
+    private static final int RESERVED_LINES = 3;
 
     /** A listener of a run that also wants the trail, if the run fails. */
     public interface Listener {
@@ -100,20 +103,23 @@ public final class Trail {
                 row -> row.stream().anyMatch(step -> leading.contains(step) || !step.isMessage())
                         ? 2 * WIDTH - WIDTH / 5
                         : WIDTH,
-                excerpt -> excerpt.rows.stream()
-                                        .mapToInt(row -> PlainText.wrapped(row.words, WIDTH)
-                                                .size())
-                                        .sum()
-                                + excerpt.otherFaults.stream().count()
-                        <= lines);
+                (added, excerpt) -> linesOf(excerpt)
+                        <= (ranking.rankOf(added) < Ranking.POSSIBLE ? lines : lines - RESERVED_LINES));
+    }
+
+    private static int linesOf(Excerpt excerpt) {
+        return excerpt.rows.stream()
+                        .mapToInt(row -> PlainText.wrapped(row.words, WIDTH).size())
+                        .sum()
+                + (excerpt.otherFaults.isPresent() ? 1 : 0);
     }
 
     /** A number of the most telling rows, with longer messages. */
     public Excerpt inRows(int rows) {
-        return excerpt(ranking.ranked(), row -> 3 * WIDTH, excerpt -> excerpt.rows.size() <= rows);
+        return excerpt(ranking.ranked(), row -> 3 * WIDTH, (added, excerpt) -> excerpt.rows.size() <= rows);
     }
 
-    private Excerpt excerpt(List<Step> ranked, ToIntFunction<List<Step>> length, Predicate<Excerpt> fits) {
+    private Excerpt excerpt(List<Step> ranked, ToIntFunction<List<Step>> length, BiPredicate<Step, Excerpt> fits) {
         Set<Step> chosen = new LinkedHashSet<>();
         Map<List<Step>, Row> written = new HashMap<>();
         Excerpt best = new Excerpt(List.of(), faults.summaryWithout(chosen));
@@ -127,7 +133,8 @@ public final class Trail {
                             .map(group -> written.computeIfAbsent(group, each -> row(each, length.applyAsInt(each))))
                             .toList(),
                     faults.summaryWithout(chosen));
-            if (fits.test(longer)) {
+            boolean takesNoRoom = longer.rows.size() == best.rows.size() && linesOf(longer) <= linesOf(best);
+            if (takesNoRoom || fits.test(step, longer)) {
                 best = longer;
             } else {
                 chosen.remove(step);
