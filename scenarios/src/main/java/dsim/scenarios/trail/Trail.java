@@ -2,7 +2,6 @@ package dsim.scenarios.trail;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
@@ -147,10 +146,10 @@ public final class Trail {
         List<List<Step>> groups = new ArrayList<>();
         for (Step step :
                 ImmutableList.sortedCopyOf(Step.IN_ORDER.thenComparing(each -> each.is(Kind.PERSIST)), chosen)) {
-            if (groups.isEmpty() || !text.fitsInto(Iterables.getLast(groups), step)) {
+            if (groups.isEmpty() || !text.fitsInto(groups.get(groups.size() - 1), step)) {
                 groups.add(new ArrayList<>());
             }
-            Iterables.getLast(groups).add(step);
+            groups.get(groups.size() - 1).add(step);
         }
         return groups;
     }
