@@ -187,6 +187,9 @@ public record Scenario(
         }
         // Without planned faults, there is nothing to give way to, and the end of the random faults is simply the calm.
         boolean givesWay = random.edition() > 1 && !faults.entries().isEmpty();
+        if (givesWay && random.isStorm()) {
+            drawn = Storm.sometimesWithoutCrashes(drawn, seed);
+        }
         return with(
                 seed,
                 stop,

@@ -6,7 +6,9 @@ import static dsim.scenarios.model.RandomFaults.millis;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dsim.fault.FaultSchedule;
 import dsim.fault.FaultSchedule.Entry;
 import dsim.random.Rng;
 import dsim.random.Seed;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
  * faults rarely achieve. In two seeds of three, the network is also unreliable throughout.
  *
  * <p>All times are shares of the window, because the timeouts of the programs are unknown, but a run is usually many timeouts long.
- * A long window may be thousands of timeouts long. So half of its seeds have several short storms instead, each with its own habits.
+ * A long window may be thousands of timeouts long. So half of its seeds also have a few short storms, each with its own habits.
  */
 final class Storm {
 
@@ -45,10 +47,13 @@ final class Storm {
     private static final int SPELLS_MAX = 8;
 
     /** The shortest part of a long window that gets a storm of its own. Its pace suits timeouts of about 100 ms. */
-    private static final double PART_NANOS_MIN = 4e9;
+    private static final double PART_NANOS_MIN = 5e9;
 
     /** Each crash starts a process again, and each habit takes shrinking a run. So a seed has only a few storms. */
-    private static final int PARTS_MAX = 4;
+    private static final int PARTS = 3;
+
+    /** A part is at least this many times as short as the window. The quick habit of the whole window covers the paces in between. */
+    private static final int PART_DIVISOR = 8;
 
     /** The kinds that stop or isolate a node. A power loss cannot wait, because the model of the disk has to know its time. */
     private static final ImmutableSet<Kind> AT_NODES =
@@ -71,19 +76,32 @@ final class Storm {
         Duration window = chaos.to().minus(chaos.from());
         double shortest = Math.max(
                 PART_NANOS_MIN, 2 * REPETITIONS_MIN * nanos(chaos.lasting().low()));
-        double longest = nanos(window) / PARTS_MAX;
-        if (chaos.edition() == 1 || longest <= shortest || rng.chance(0.5)) {
-            return new Storm(chaos).draw(key);
-        }
+        double longest = nanos(window) / PART_DIVISOR;
         ImmutableList.Builder<ImmutableList<Entry>> habits = ImmutableList.builder();
-        for (int part = 0; part < PARTS_MAX; part++) {
-            Duration length = millis(logUniform(rng, shortest, longest));
-            Duration start = chaos.from()
-                    .plusMillis((long) ((part * longest + (longest - nanos(length)) * rng.nextDouble()) / 1e6));
-            habits.addAll(new Storm(chaos.between(start, start.plus(length)))
-                    .draw(key.with("part").with(part)));
+        habits.addAll(new Storm(chaos).draw(key));
+        if (chaos.edition() > 1 && longest > shortest && rng.chance(0.5)) {
+            double room = nanos(window) / PARTS;
+            for (int part = 0; part < PARTS; part++) {
+                Duration length = millis(logUniform(rng, shortest, longest));
+                Duration start = chaos.from()
+                        .plusMillis((long) ((part * room + (room - nanos(length)) * rng.nextDouble()) / 1e6));
+                habits.addAll(new Storm(chaos.between(start, start.plus(length)))
+                        .draw(key.with("part").with(part)));
+            }
         }
         return habits.build();
+    }
+
+    /**
+     * Leaves out the crashes of one seed in four, unless no fault would remain. A node that restarts often repairs what a planned fault has
+     * broken, for example by a new election, and would so hide a bug that shows without the storm.
+     */
+    static FaultSchedule sometimesWithoutCrashes(FaultSchedule drawn, Seed seed) {
+        ImmutableList<Entry> others = ImmutableList.copyOf(
+                Iterables.filter(drawn.entries(), fault -> !fault.fault().kind().takesDown()));
+        return others.isEmpty() || new Rng(StreamKey.of(seed, "storm").with("crashes")).chance(0.75)
+                ? drawn
+                : new FaultSchedule(others);
     }
 
     /** The faults of each habit. The unreliable network comes last, as if it were one more habit. */

@@ -31,6 +31,10 @@ class ShippedStormsTest {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
     private static final int SEEDS = 100;
+
+    /** The default of the command. Two exercises need a rare coincidence of their planned faults, which no storm makes more likely. */
+    private static final int SEEDS_OF_SEARCH = 10_000;
+
     private static final int NODES_MAX = 20;
 
     private static Scenario stormed(String name, String... set) {
@@ -42,7 +46,8 @@ class ShippedStormsTest {
     }
 
     private static Hunt.Result hunt(Scenario scenario, boolean isSearch) {
-        SeedSearch search = new SeedSearch(new Hunt(scenario, "", Seed.of(1), SEEDS, isSearch, false));
+        SeedSearch search =
+                new SeedSearch(new Hunt(scenario, "", Seed.of(1), isSearch ? SEEDS_OF_SEARCH : SEEDS, isSearch, false));
         search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
         return search.result();
     }

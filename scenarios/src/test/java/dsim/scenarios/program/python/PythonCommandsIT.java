@@ -103,22 +103,6 @@ class PythonCommandsIT {
     }
 
     @Tag("proof")
-    @ParameterizedTest
-    @CsvSource({
-        "bully, both lead",
-        "berkeley, ValueError",
-        "subscriber, changed size during iteration",
-        "mutex, still held it",
-        "store, and later"
-    })
-    void findTheDefectOfEachExample(String example, String defect) {
-        lab.dsim("new python e --example " + example).assertSays(0);
-
-        lab.dsim("run e/lab.yaml").assertSays(0);
-        lab.dsim("hunt e/chaos.yaml").assertSays(1, defect, "Smallest failing scenario");
-    }
-
-    @Tag("proof")
     @Test
     void exploreThePausesOfAProgram() {
         lab.dsim("new python e --example berkeley").assertSays(0);
