@@ -39,7 +39,7 @@ function flightsAt(run, pace, millis, now) {
       if (millis < end + (isLost ? CROSS_STAYS : 0) || run.inTrail.has(sent) && run.time[over] === now) {
         const reach = !isLost ? 1 : run.names[run.name[over]] === 'down' ? 0.8 : 0.5;
         flights.push({sent, from: run.node[sent], to: run.link[sent], type: run.name[sent], isOver: isLost && millis >= end,
-          share: reach * Math.min(1, (millis - begin) / (end - begin))});
+          reach, share: reach * Math.min(1, (millis - begin) / (end - begin))});
       }
     }
   }

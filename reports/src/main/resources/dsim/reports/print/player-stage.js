@@ -70,7 +70,7 @@ function createStage(canvas) {
   function drawTrail() {
     for (const flight of moment.flights.filter(each => run.inTrail.has(each.sent))) {
       pen.beginPath();
-      addLine(pointOnWay(flight, 0), flight.point);
+      addLine(pointOnWay(flight, 0), pointOnWay(flight, flight.reach));
       stroke(TRAIL_COLOUR, 5);
       pen.beginPath();
       pen.arc(...flight.point, 13, 0, 2 * Math.PI);
