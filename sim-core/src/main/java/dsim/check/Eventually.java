@@ -45,6 +45,7 @@ public final class Eventually implements Expectation {
     private long earlyTriggerNanos = -1;
 
     private BiPredicate<Long, Long> isDisturbed = (trigger, deadline) -> false;
+    private BiPredicate<Long, Long> staysDisturbed = (trigger, end) -> false;
 
     /** The beginning of the oldest disturbed deadline that has expired, and that the condition has not met since. */
     private OptionalLong extended = OptionalLong.empty();
@@ -121,8 +122,12 @@ public final class Eventually implements Expectation {
      *
      * @param isDisturbed gets the times of a trigger and of its expired deadline, and says whether the deadline was moved into other
      *     faults. The condition then has time until the end of the run
+     * @param staysDisturbed gets the times of that trigger and of the end of the run, and says whether the other faults have left the
+     *     condition no fair chance. The check is then vacuous
      */
-    public void moveDeadlines(long overAtNanos, BiPredicate<Long, Long> isDisturbed) {
+    public void moveDeadlines(
+            long overAtNanos, BiPredicate<Long, Long> isDisturbed, BiPredicate<Long, Long> staysDisturbed) {
+        this.staysDisturbed = staysDisturbed;
         this.isDisturbed = isDisturbed;
         if (!after.isCalm()) {
             fromNanos = overAtNanos;
@@ -258,14 +263,18 @@ public final class Eventually implements Expectation {
     private void checkDeadline(long nowNanos) {
         while (missed == null && !pending.isEmpty() && nowNanos - pending.getFirst() > withinNanos) {
             long since = pending.getFirst();
-            long trigger = since == fromNanos && earlyTriggerNanos >= 0 ? earlyTriggerNanos : since;
-            if (isDisturbed.test(trigger, since + withinNanos)) {
+            if (isDisturbed.test(triggerOf(since), since + withinNanos)) {
                 pending.removeFirst();
                 extended = OptionalLong.of(extended.orElse(since));
             } else {
                 expire(since + withinNanos);
             }
         }
+    }
+
+    /** The time of the event to which a deadline belongs, given the time at which the deadline began. */
+    private long triggerOf(long sinceNanos) {
+        return sinceNanos == fromNanos && earlyTriggerNanos >= 0 ? earlyTriggerNanos : sinceNanos;
     }
 
     /** Decides the oldest trigger at its deadline. */
@@ -287,11 +296,16 @@ public final class Eventually implements Expectation {
         String unchanged = cause.filter(change -> now.equals(explanation) && change.timeNanos() > triggerNanos)
                 .map(change -> ", and that has not changed since " + seconds(change.timeNanos()))
                 .orElse("");
-        String begin = after.isStartOfRun()
-                ? ""
-                : ". The time allowed began at " + seconds(triggerNanos)
-                        + (after.isCalm() ? ", when the faults were over" : ", with the " + after.word());
-        return now + unchanged + begin;
+        String begin = ". The time allowed began at " + seconds(triggerNanos);
+        if (triggerOf(triggerNanos) != triggerNanos) {
+            return now + unchanged + begin + ", when the random faults were over";
+        } else if (after.isStartOfRun()) {
+            return now + unchanged;
+        }
+        return now
+                + unchanged
+                + begin
+                + (after.isCalm() ? ", when the faults were over" : ", with the " + after.word());
     }
 
     private static String seconds(long nanos) {
@@ -304,6 +318,14 @@ public final class Eventually implements Expectation {
         evaluate();
         checkDeadline(endNanos + 1); // nothing can become true after the end
         if (missed == null && extended.isPresent()) {
+            if (staysDisturbed.test(triggerOf(extended.getAsLong()), endNanos)) {
+                return untested(
+                                endNanos,
+                                "the random faults moved the deadline into a planned fault that did not end in time, and "
+                                        + condition.explanation())
+                        .advising(
+                                "End the random faults earlier with 'chaos.to', or demand a recovery with 'after: calm'");
+            }
             resumeExtended();
             expire(endNanos);
         }

@@ -10,6 +10,7 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.plan.Holds;
 import dsim.scenarios.compile.Triggers;
 import dsim.scenarios.model.ExpectationSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * faults if that is later.
  *
  * <p>That can move a deadline into a planned fault, from which the scenario never demanded so quick a recovery. Such a deadline is
- * disturbed, and lasts until the end of the run.
+ * disturbed, and lasts until the end of the run. If the planned fault does not end in time either, the check is vacuous.
  */
 final class MovedDeadlines {
 
@@ -65,11 +66,34 @@ final class MovedDeadlines {
                                 && periods()
                                         .anyMatch(fault -> fault.from() != trigger
                                                 && fault.from() <= deadline
-                                                && fault.to() > trigger));
+                                                && fault.to() > trigger),
+                (trigger, end) -> leavesNoChance(claim, trigger, end));
         return check;
     }
 
-    private record Period(long from, long to) {}
+    /**
+     * Whether a planned fault is over too late for a recovery, or stays for good although the check demands no recovery from it. A fault
+     * that begins within the deadline as written is no excuse.
+     */
+    private boolean leavesNoChance(ExpectationSpec.Eventually claim, long trigger, long end) {
+        long within = claim.within().map(Duration::toNanos).orElseThrow();
+        return periods()
+                .filter(period -> period.from() <= end)
+                .filter(period -> claim.after().equals(Trigger.CALM) || period.from() > trigger + within)
+                .anyMatch(period ->
+                        period.to() + within > end || isPermanent(period.fault()) && !isEventOf(claim, period.fault()));
+    }
+
+    private boolean isPermanent(FaultSchedule.Entry fault) {
+        return fault.fault().kind().mayLast() && fault.lasting().isEmpty() && plannedEnd(fault) == 0;
+    }
+
+    private static boolean isEventOf(ExpectationSpec.Eventually claim, FaultSchedule.Entry fault) {
+        return !claim.after().equals(Trigger.START_OF_RUN)
+                && Triggers.mayHappen(claim.after().word(), new FaultSchedule(ImmutableList.of(fault)));
+    }
+
+    private record Period(FaultSchedule.Entry fault, long from, long to) {}
 
     /** The periods of the planned faults. A fault that nothing ends is over when it begins. */
     private Stream<Period> periods() {
@@ -82,6 +106,7 @@ final class MovedDeadlines {
                         report.isPresent() ? report.get().lines().get(i).armedAtNanos() : OptionalLong.empty();
                 long from = begun.orElse(fault.at().toNanos());
                 periods.add(new Period(
+                        fault,
                         from,
                         fault.lasting()
                                 .map(lasting -> from + lasting.toNanos())

@@ -61,6 +61,37 @@ class RandomBesidePlannedTest {
         assertEquals(Status.PASS, result.outcome());
     }
 
+    /** In each plan, the second fault finds no single leader until the third fault has ended the first. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        partition: {of: p, into: 2} | for: 2s, crash: leader             | heal: all         | true
+        partition: {of: p, into: 2} | partition: {blocks: [leader, all]} | heal: all         | false
+        crash: p                    | crash: leader                      | restart: [p1, p2, p3] | true
+        crash: p                    | for: 2s, pause: leader             | restart: p        | true
+        """)
+    void endsAPlannedFaultOnTimeWhileAnotherWaits(String first, String waiting, String ending, boolean begins) {
+        RunResult result = ScenarioRun.evaluate(scenario(
+                "{at: 2s, " + first + "}, {at: 15s, " + waiting + "}, {at: 20s, " + ending + "}",
+                "at: 1s, for: 1s, pause: p1",
+                "{eventually: leader-agreed, within: 10s, after: calm}"));
+
+        assertEquals(begins, result.ledger().lines().get(1).armedAtNanos().isPresent());
+        assertEquals(
+                20_000_000_000L, result.ledger().lines().get(2).armedAtNanos().orElseThrow());
+        assertEquals(Optional.empty(), Failure.of(result));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at: 5s", "at: 5s, for: 34.999s"})
+    void demandsNoRecoveryFromALaterFaultThatDoesNotEndInTime(String period) {
+        RunResult result = ScenarioRun.evaluate(scenario(
+                "{" + period + ", partition: {of: p, into: 2}}",
+                "at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}",
+                "{eventually: leader-agreed, within: 3s}"));
+
+        assertEquals(Status.VACUOUS, result.outcome());
+    }
+
     /** The third column is the check's own deadline, and the last column the time in milliseconds at which the check fails. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
