@@ -123,7 +123,7 @@ final class StandardClasses {
             parts.add(new BigInteger(1, Arrays.copyOfRange(bytes, at, at + width)).toString());
             at += width;
         }
-        while (parts.size() > widths.size() - 2 && Iterables.getLast(parts).equals("0")) {
+        while (parts.size() > widths.size() - 2 && "0".equals(Iterables.getLast(parts))) {
             parts.remove(parts.size() - 1); // Python leaves out microseconds and seconds that are zero
         }
         object.arguments().stream().skip(1).forEach(zone -> parts.add("tzinfo=" + PythonText.repr(zone)));
