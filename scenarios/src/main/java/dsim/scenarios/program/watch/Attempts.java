@@ -4,7 +4,7 @@ import dsim.actor.ByteString;
 import dsim.actor.Observation;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramObservation.OpenAttempt;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 /**
  * Finds out whether the rejected writes of one client may still take effect, without reading its messages.
  *
- * <p>Any message that the client sends during a write may be an attempt, and each rejection answers one message. If no message is
+ * <p>Any message that the client sends during a write may be an attempt, and each rejection answers one message. So does the
+ * result of a later read, but not the result of a later write, whose message may be a batch with both writes. If no message is
  * left, the write has certainly failed. If the client has sent one message several times and nothing else, the remaining copies
  * are certainly attempts. In all other cases dsim cannot know. A write lasts until it is answered, or its {@code op} is used again.
  */
@@ -23,7 +24,7 @@ final class Attempts {
     private static final class Write {
         final long id;
 
-        /** The number of the client's messages that were sent before this write, or that its rejections have answered. */
+        /** The number of the client's messages that were sent before this write, or that have been answered. */
         long settled;
 
         /** The last message before the next operation began. */
@@ -43,12 +44,17 @@ final class Attempts {
     }
 
     private final Consumer<Observation> facts;
-    private final Map<String, Write> byOp = new HashMap<>();
+    private final Map<String, Write> byOp = new LinkedHashMap<>();
 
-    /** The writes that were rejected since the last message. */
-    private final Set<Write> justRejected = new LinkedHashSet<>();
+    /** The writes for which a message has been answered since the client last sent one. */
+    private final Set<Write> justSettled = new LinkedHashSet<>();
 
     private String latestOp = "";
+    private boolean isReading;
+
+    /** The last message since the latest operation began. */
+    private Optional<ByteString> latestMessage = Optional.empty();
+
     private long sent;
 
     Attempts(Consumer<Observation> facts) {
@@ -59,24 +65,36 @@ final class Attempts {
     void succeed(Attempts earlier) {
         sent = earlier.sent;
         byOp.putAll(earlier.byOp);
-        justRejected.addAll(earlier.justRejected);
-        onEnd("");
+        justSettled.addAll(earlier.justSettled);
+        forget("");
     }
 
     void onBegin(String op, long id, boolean isWrite) {
-        onEnd(op);
+        forget(op);
         latestOp = op;
+        isReading = !isWrite;
+        latestMessage = Optional.empty();
         if (isWrite) {
             byOp.put(op, new Write(id, sent));
         }
     }
 
     void onEnd(String op) {
-        Optional.ofNullable(byOp.remove(op)).ifPresent(justRejected::remove);
+        forget(op);
+        if (isReading && op.equals(latestOp) && latestMessage.isPresent()) {
+            byOp.values().stream()
+                    .filter(write -> write.isRejected && !write.request.equals(latestMessage))
+                    .forEach(this::settleOneMessage);
+        }
+    }
+
+    private void forget(String op) {
+        Optional.ofNullable(byOp.remove(op)).ifPresent(justSettled::remove);
     }
 
     void onSent(ByteString message) {
         sent++;
+        latestMessage = Optional.of(message);
         Write latest = byOp.get(latestOp);
         if (latest != null) {
             latest.isRequestKnown &= latest.request.orElse(message).equals(message);
@@ -84,8 +102,8 @@ final class Attempts {
             latest.openRequests++;
             report(latest);
         }
-        justRejected.forEach(this::report);
-        justRejected.clear();
+        justSettled.forEach(this::report);
+        justSettled.clear();
     }
 
     void onRejection(String op) {
@@ -94,10 +112,14 @@ final class Attempts {
             write.isRejected = true;
             write.isRequestKnown &= write.request.isPresent() && op.equals(latestOp);
             write.openRequests = Math.max(0, write.openRequests - 1);
-            write.settled = Math.min(sent, write.settled + 1);
-            justRejected.add(write);
-            report(write);
+            settleOneMessage(write);
         }
+    }
+
+    private void settleOneMessage(Write write) {
+        write.settled = Math.min(sent, write.settled + 1);
+        justSettled.add(write);
+        report(write);
     }
 
     private void report(Write write) {

@@ -21,6 +21,8 @@ final class Copies<T> {
     /** How a statement relates to the statements before it. */
     enum Kind {
         NEW,
+        /** The statement counts as new, although the process has written it to another file before. */
+        NEW_IN_ANOTHER_FILE,
         COPY,
         /** The statement may be new, but the program may also be saving its earlier output, or printing its log. */
         UNCLEAR
@@ -71,9 +73,10 @@ final class Copies<T> {
             originals.next.put(output, first + 1);
             return Kind.UNCLEAR;
         }
+        Kind kind = open.isEmpty() ? Kind.NEW : Kind.NEW_IN_ANOTHER_FILE;
         originals.all.add(new Original(output, nowNanos));
         originals.next.put(output, originals.all.size());
-        return Kind.NEW;
+        return kind;
     }
 
     private boolean isSameMoment(long thenNanos, long nowNanos) {

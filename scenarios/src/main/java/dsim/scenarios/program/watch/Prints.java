@@ -18,8 +18,10 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,6 +94,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         private final Map<Address, Integer> counts = new HashMap<>();
         private final Map<Address, NearestLines> nearest = new HashMap<>();
+        private final Set<Address> withUnclearLines = new HashSet<>();
         private Copies<Address> copies;
         private Optional<Address> printer = Optional.empty();
         private String line = "";
@@ -130,6 +133,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                     || (newerThan.equals(Trigger.CALM) && event.kind() == TraceEvent.Kind.FAULT_END)) {
                 hasOlderLine |= !counts.isEmpty() && edition.has(Behaviour.FRESH_LINES_WHEN_CALM);
                 counts.clear();
+                withUnclearLines.clear();
                 copies = new Copies<>(edition);
                 printer = Optional.empty();
             }
@@ -143,7 +147,12 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             }
             lines++;
             if (sought.isIn(text)) {
-                counts.merge(counted, copies.add(file, by, nowNanos) == Copies.Kind.NEW ? 1 : 0, Integer::sum);
+                Copies.Kind kind = copies.add(file, by, nowNanos);
+                if (kind == Copies.Kind.UNCLEAR) {
+                    withUnclearLines.add(counted);
+                } else if (kind != Copies.Kind.COPY) {
+                    counts.merge(counted, 1, Integer::sum);
+                }
                 printer = Optional.of(by);
                 line = output.shown();
             } else if (who != Who.NONE) {
@@ -200,6 +209,9 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                             : found + (count(counted) > 1 ? " were" : " was") + " printed")
                     + (hasOlderLine
                             ? " after the last " + (newerThan.equals(Trigger.CALM) ? "fault" : newerThan.word())
+                            : "")
+                    + (withUnclearLines.contains(counted)
+                            ? "; later lines were not counted, because they may be copies between the screen and a file"
                             : "")
                     + (who == Who.NONE || count(counted) > 0
                             ? ""

@@ -150,6 +150,15 @@ public final class Watch {
                     "Let the rule with '" + statement.fact
                             + "' match in only one place, or write both lines at the same moment"));
             return false;
+        } else if (kind == Copies.Kind.NEW_IN_ANOTHER_FILE && statement.fact == WatchRule.Key.UNIQUE) {
+            // The repeated value fails the check, and the report shows this gap beside the failure.
+            gaps.add(new Gap(
+                    node,
+                    Gap.Kind.MISSING,
+                    ImmutableSet.of(statement.fact),
+                    "later repeated '" + Ascii.truncate(line, QUOTED, "...") + "' in another file, " + output
+                            + ", which counts as a second event",
+                    "If that file is only a copy, let the rule with 'unique' match in only one of the files"));
         }
         return kind != Copies.Kind.COPY;
     }

@@ -1,6 +1,7 @@
 package dsim.scenarios.program.watch;
 
 import static dsim.scenarios.testkit.ScriptedNodes.assertOutcome;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.document.Status;
 import dsim.scenarios.program.process.Transcripts;
@@ -80,6 +81,15 @@ class CopiesTest {
         """)
     void countsPrintedLines(String steps, Status expected) throws IOException {
         assertOutcome(expected, run(steps, "", "finally: {prints: x, times: 2}", ""));
+    }
+
+    @Test
+    void namesTheFileThatRepeatsAValue() throws IOException {
+        RunResult result =
+                run("a.log 1, a.log 2, b.log 1 & b.log 2", "{line: '(.)', unique: $1}", "always: unique", "");
+
+        assertOutcome(Status.FAIL, result);
+        assertThat(result.warnings()).anyMatch(warning -> warning.contains("b.log"));
     }
 
     @Test

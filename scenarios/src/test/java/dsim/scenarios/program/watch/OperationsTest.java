@@ -82,7 +82,14 @@ class OperationsTest {
         put a, is ok, put b, no, > put b, get, is b           | VACUOUS | PASS
         put a, is ok, put b, > b, no, > ping, get, is a       | PASS    | PASS
         put b, > b, no, > ping, get, is b, get, is c          | FAIL    | FAIL
-        A put 1, > PUT 1, A no, B get, > GET HTTP/1.1, B is 1 | VACUOUS | PASS
+        A put 1, > PUT 1, A no, B get, > GET HTTP/1.1, B is 1 | FAIL    | PASS
+        A put b, > b, A no, B get, > get, B is b              | FAIL    | FAIL
+        A put b, > b, A no, B get, > get, B is none           | VACUOUS | VACUOUS
+        A put b, > b, A no, B get, > b, B is b                | VACUOUS | PASS
+        A put b, > b, A no, B get, > 2 b, > get, B is b       | VACUOUS | PASS
+        A put b, > b, A no, > 2 b, B get, B is b              | VACUOUS | PASS
+        A put b, > b, A no, B get, > get, B is none, > 2 b, C get, > get, C is b | VACUOUS | PASS
+        A put b, > b, A no, B put c, > c b, B is ok, C get, > get, C is b | VACUOUS | PASS
         A put b, > b, A no, > b, B get, > get, B is b         | PASS    | PASS
         A put b, > b, A no / -, -, -, get, > get, is b        | FAIL    | FAIL
         A put b, > b, A no, @ 22 & > b & B get & B is b       | VACUOUS | FAIL
