@@ -21,11 +21,11 @@ final class TranscriptProcess implements NodeProcess {
     private int next;
     private long dueNanos;
 
-    TranscriptProcess(Launcher.Start start, List<String> steps, Set<TranscriptProcess> lockHolders) {
+    TranscriptProcess(Launcher.Start start, int port, List<String> steps, Set<TranscriptProcess> lockHolders) {
         this.steps = steps;
         this.lockHolders = lockHolders;
         this.startedNanos = Long.parseLong(String.valueOf(start.setup().get("started")));
-        say("autobind 3 DATAGRAM 0.0.0.0 " + (6000 + start.node().number()) + " NONE IPV4");
+        say("autobind 3 DATAGRAM 0.0.0.0 " + port + " NONE IPV4");
     }
 
     @Override

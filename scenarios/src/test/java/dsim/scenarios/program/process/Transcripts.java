@@ -21,7 +21,8 @@ import java.util.Set;
  * milliseconds.
  *
  * <p>In a transcript, {@code " / "} separates the nodes of the group {@code p}. The first step of a node happens at 1 s. A comma
- * leads to the next second, and {@code &} joins the steps of one moment. A step is a printed line, or one of these:
+ * leads to the next second unless it follows a backslash, and {@code &} joins the steps of one moment.
+ * A step is a printed line, or one of these:
  *
  * <ul>
  *   <li>{@code a.log LINE} writes to a file, and {@code buffer a.log} opens a file as Java does.
@@ -40,23 +41,29 @@ public record Transcripts(Path directory) {
      * @param rest further keys of the scenario
      */
     public RunResult run(String transcript, String group, String rest) throws IOException {
+        int count = Splitter.on(" / ").splitToList(transcript).size();
+        return run(
+                transcript,
+                "{stop: {at: 30s}, nodes: {p: {python: p.py, count: " + count + ", " + group + "}}, " + rest + "}");
+    }
+
+    /** Plays a transcript in a whole scenario, whose groups run {@code p.py}. The transcript lists the nodes of all groups in order. */
+    public RunResult run(String transcript, String yaml) throws IOException {
         List<List<String>> nodes = Splitter.on(" / ")
                 .splitToStream(transcript)
                 .map(Transcripts::steps)
                 .toList();
         Files.writeString(directory.resolve("p.py"), "");
-        Scenario scenario = new ScriptedNodes(directory)
-                .read("{stop: {at: 30s}, nodes: {p: {python: p.py, count: " + nodes.size() + ", " + group + "}}, "
-                        + rest + "}");
+        Scenario scenario = new ScriptedNodes(directory).read(yaml);
         return ScenarioRun.of(scenario, new Player(directory, nodes));
     }
 
     private static List<String> steps(String ofNode) {
         List<String> steps = new ArrayList<>();
         int second = 0;
-        for (String moment : Splitter.on(", ").split(ofNode)) {
+        for (String moment : Splitter.onPattern("(?<!\\\\), ").split(ofNode)) {
             steps.add("@ " + ++second);
-            steps.addAll(Splitter.on('&').trimResults().splitToList(moment));
+            steps.addAll(Splitter.on('&').trimResults().splitToList(moment.replace("\\,", ",")));
         }
         return steps;
     }
@@ -64,6 +71,7 @@ public record Transcripts(Path directory) {
     private static final class Player implements TraceSink, Programs.Provider, Launcher.Session {
         private final Path directory;
         private final List<List<String>> nodes;
+        private final List<String> names = new ArrayList<>();
         private final Set<TranscriptProcess> lockHolders = new HashSet<>();
 
         Player(Path directory, List<List<String>> nodes) {
@@ -73,12 +81,14 @@ public record Transcripts(Path directory) {
 
         @Override
         public Programs open(Scenario scenario) {
+            ProgramNode.all(scenario).forEach(node -> names.add(node.name()));
             return new ProcessPrograms(scenario, (launcher, ofLanguage) -> this);
         }
 
         @Override
         public NodeProcess start(Launcher.Start start) {
-            return new TranscriptProcess(start, nodes.get(start.node().number() - 1), lockHolders);
+            int index = names.indexOf(start.node().name());
+            return new TranscriptProcess(start, 6001 + index, nodes.get(index), lockHolders);
         }
 
         @Override

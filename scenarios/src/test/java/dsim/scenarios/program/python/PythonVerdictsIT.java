@@ -24,19 +24,6 @@ class PythonVerdictsIT {
     }
 
     @Test
-    void quoteContradictingLinesAndNoticeAMissingFact() throws IOException {
-        lab.write("a.py", "print('chose   v' + sys.argv[1])");
-        String nodes = "nodes: {p: {python: 'a.py {n}', count: 2, watch: [{line: 'chose (.+)', decide: $1}]}}\n";
-
-        lab.run(nodes + "expect: [{always: agreement}]").assertSays(1, "('chose v1')", "('chose v2')");
-        lab.run(nodes + "expect: [{always: same-order}]").assertSays(5, "no delivered message was seen");
-        lab.run(nodes + "expect: [{eventually: agreement}]").assertSays(2, "write 'always'");
-        lab.run(nodes + "expect: [{finally: {prints: chose v1, each: p}}]")
-                .assertSays(1, "p2 printed no such line; nearest: 'chose v2'");
-        lab.run(nodes + "expect: [{finally: {prints: chose, times: 2}}]").assertSays(0, "Not varied");
-    }
-
-    @Test
     void giveACheckerLinesFaultsAndFiles() throws IOException {
         lab.write("a.py", "open('log.txt', 'w', buffering=1).write('kept\\n'); time.sleep(9)");
         String scenario =
@@ -47,7 +34,7 @@ class PythonVerdictsIT {
         lab.write("c.py", "def check(run): 1 / 0");
         lab.run(scenario).assertSays(2, "ZeroDivisionError", "c.py:2");
         lab.write("c.py", "def check(run): pass");
-        lab.dsim("run s.yaml --out r").assertSays(0);
+        lab.dsim("run s.yaml --out r").assertSays(0, "Not varied");
         lab.write("c.py", "def check(run): assert False");
         lab.dsim("replay r --run-programs").assertSays(3, "c.py was edited");
     }

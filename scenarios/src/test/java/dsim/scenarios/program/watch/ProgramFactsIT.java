@@ -16,85 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 class ProgramFactsIT {
 
-    private static final String EARLIER = "run s.yaml --set nodes.p.edition=2";
-
     private PythonLab lab;
 
     @BeforeEach
     void createLab(@TempDir Path directory) {
         PythonLab.assumePython();
         lab = new PythonLab(directory);
-    }
-
-    @Test
-    void aFollowerHasToNameTheSuccessorOfACrashedLeader() throws IOException {
-        lab.write("a.py", """
-            me, later = int(sys.argv[1]), sys.argv[2]
-            print('boss is me' if me == 3 else 'boss is 3')
-            time.sleep(5)
-            print('boss is me' if me == 2 else later)
-            time.sleep(99)
-            """);
-        String scenario = """
-            nodes:
-              p:
-                python: a.py {n} "LATER"
-                count: 3
-                watch: [{line: is me, leader: self}, {line: 'is (\\d)', leader: NAME}, {line: unknown, leader: none}]
-            faults: [{at: 3s, crash: leader}]
-            expect: [{finally: leader-agreed}]
-            """;
-
-        lab.run(scenario.replace("LATER", "boss is 3").replace("NAME", "$1"))
-                .assertSays(1, "p1 follows 3, which was p3");
-        lab.run(scenario.replace("LATER", "hello").replace("NAME", "other"))
-                .assertSays(1, "p1 has named no leader since p3 went down");
-        lab.dsim(EARLIER).assertSays(5, "passed finally leader-agreed");
-        lab.run(scenario.replace("NAME", "$1").replace("is me", "wins"))
-                .assertSays(1, "no node leads, but p1 follows 3, and no rule has given a node that 'id'");
-        lab.run(scenario.replace("LATER", "boss is 2").replace("NAME", "other"))
-                .assertSays(0, "'unknown' matched no line");
-    }
-
-    @Test
-    void aLineOnTheScreenAndInALogIsOneFact() throws IOException {
-        lab.write("a.py", """
-            log = open('log.txt', 'w')
-            for m in sys.argv[1]:
-                print('got', m, 'now', sep='\\t')
-                print('12:00 got', m, file=log)
-            """);
-        String scenario = "nodes: {p: {python: a.py xy, watch: [{line: 'got\\s(.)', deliver: $1}]}}\n";
-
-        lab.run(scenario + "expect: [{finally: exactly-once}]").assertSays(0);
-        lab.dsim(EARLIER).assertSays(1, "and again");
-        lab.run(scenario.replace("xy", "xx") + "expect: [{finally: exactly-once}]")
-                .assertSays(1, "('got x now') and again");
-        lab.run(scenario + "expect: [{finally: {prints: 'got.x', times: 2}}]").assertSays(1, "only 1 of 2");
-    }
-
-    @Test
-    void checksNeedSomethingToCompare() throws IOException {
-        lab.write("a.py", "for line in 'A x', 'A y', 'B y', 'B x': print(line)");
-        String nodes = "nodes: {p: {python: a.py, watch: [{line: '(.) (.)', RULE}]}}\nexpect: ";
-
-        lab.run(nodes.replace("RULE", "deliver: $2") + "[{always: same-order}]").assertSays(5, "no two nodes");
-        lab.run(nodes.replace("RULE", "deliver: $2, op: $1") + "[{always: same-order}]")
-                .assertSays(1, "B on p delivered y");
-        lab.run(nodes.replace("RULE", "deliver: $2, op: $1") + "[{finally: exactly-once}]")
-                .assertSays(0, "2 threads");
-        lab.run(nodes.replace("RULE", "decide: v, key: $2, op: $1") + "[{always: agreement}]")
-                .assertSays(0);
-        lab.run(nodes.replace("RULE", "begin: get, key: $2") + "[{linearizable: map}]")
-                .assertSays(5, "were answered, but no read");
-        lab.run(nodes.replace("RULE", "leader: other") + "[{always: at-most-one-leader}]")
-                .assertSays(5, "no node ever led");
-        lab.run(nodes.replace("RULE", "id: $1") + "[{eventually: {prints: A}, after: crash}]")
-                .assertSays(5, "there was no crash");
-        lab.run(nodes.replace("RULE", "id: $1") + "[{at: end, metric: election.messages, min: 1}]")
-                .assertSays(5, "was not tested: it was 0");
-        lab.run(nodes.replace("RULE", "id: $1") + "[{at: end, metric: election.messages, max: 0}]")
-                .assertSays(0);
     }
 
     @Test

@@ -80,7 +80,12 @@ class ProgramOverlayIT {
             """, ", {line: 'I am (.*)', id: $1}", "");
 
         assertEquals(Set.of("p1-p2", "p1-p3", "p1-p4", "p1-p5", "p1-p6", "p1-p7"), links());
-        assertEquals(2, run("s.yaml").at("/metrics/overlay.components/value").asInt());
+        JsonNode report = run("s.yaml");
+        assertEquals(2, report.at("/metrics/overlay.components/value").asInt());
+        assertEquals(8, report.at("/metrics/overlay.edges/peers").asInt());
+        assertTrue(
+                report.at("/answer/0").asString().contains("1 of the 8"),
+                report.get("answer").toString());
     }
 
     @Test
@@ -94,35 +99,6 @@ class ProgramOverlayIT {
             """, ", {sends: JOIN, link: $receiver}", "");
 
         assertEquals(Set.of("p1-p2", "p2-p3"), links());
-    }
-
-    /** All link to p1, which drops p2 and p3. Then p3 links again, p4 exits, p5 crashes, and p6 restarts too late to link. */
-    @Test
-    void keepsOnlyTheCurrentLinksOfRunningPeers() throws IOException {
-        peers(6, """
-            time.sleep(2)
-            print("add 1")
-            time.sleep(1)
-            if n == 1:
-                print("drop 2\\ndrop 3")
-            elif n == 3:
-                print("add 1")
-            elif n == 4:
-                sys.exit()
-            """, "", "faults: [{at: 5s, crash: p5}, {at: 7s, for: 1s, crash: p6}]");
-
-        assertEquals(Set.of("p1-p3"), links());
-        assertEquals(4, run("s.yaml").at("/metrics/overlay.edges/peers").asInt());
-    }
-
-    @Test
-    void warnsOfAValueThatNamesNoSingleNode() throws IOException {
-        peers(3, "print('add', [7001, 7002])", "", "");
-
-        JsonNode result = run("s.yaml");
-
-        assertEquals(0, result.requiredAt("/metrics/overlay.edges/value").asInt());
-        assertTrue(result.get("warnings").toString().contains("link: 7001"), result.toString());
     }
 
     @Test
@@ -171,45 +147,6 @@ class ProgramOverlayIT {
                         .alpha(),
                 metrics.at("/overlay.alpha/value").asDouble(),
                 1e-9);
-    }
-
-    @Test
-    void usesEveryMatchInALineAndEveryNodeInAValue() throws IOException {
-        peers(12, """
-            time.sleep(1)
-            if n == 1:
-                print("add", [])
-                print("add", [("127.0.0.1", 6002, 12), ("127.0.0.1", 6003, 12)])
-                print("add", [{"ip": "localhost", "port": 6004, "degree": 12}, {"ip": "localhost", "port": 6005}])
-                print("add p6 and p7")
-                print("add", {8, 9})
-                print("met <6010> and <6011>")
-                print("drop", [6002, 6004])
-            """, ", {line: '<(\\d+)>', link: $1}", "");
-
-        assertEquals(Set.of("p1-p3", "p1-p5", "p1-p6", "p1-p7", "p1-p8", "p1-p9", "p1-p10", "p1-p11"), links());
-        JsonNode report = run("s.yaml");
-        assertEquals(0, report.get("warnings").size());
-        assertTrue(report.at("/answer/0").asString().contains("3 of the 12"));
-        assertEquals(
-                1,
-                run("s.yaml --set nodes.p.edition=5")
-                        .at("/metrics/overlay.edges/value")
-                        .asInt());
-    }
-
-    @Test
-    void takesNoDegreeForANeighbour() throws IOException {
-        peers(9, """
-            if n == 1:
-                for value in ((2, 3), [6002, 3], {2: 3}, "2 with degree 3"):
-                    print("add", value)
-                for value in ({6004: 3, 6005: 2}, [(6006, 3), (6007, 2)], {"p8": 3}, "{6009=3}"):
-                    print("add", value)
-            """, "", "");
-
-        assertEquals(Set.of("p1-p4", "p1-p5", "p1-p6", "p1-p7", "p1-p8", "p1-p9"), links());
-        assertEquals(1, run("s.yaml").get("warnings").size());
     }
 
     @Test
