@@ -86,11 +86,18 @@ public record Diagnosis(Chaos chaos, Shrinker.Failing smallest) {
     /** The kinds for a hunt among programs that looks past this failure; empty if no needed kind is known, or if no other kind is left. */
     public ImmutableList<FaultKind> otherKinds() {
         return needed().limit(smallest.result().scenario().hasPrograms() ? 1 : 0)
-                .flatMap(harshest -> chaos.kinds().stream()
-                        .map(Chaos.Kind::faultKind)
-                        .filter(kind -> kind != harshest
-                                && !(harshest == FaultKind.CRASH && kind.takesDown())
-                                && !(harshest.cuts() && kind.cuts())))
+                .flatMap(harshest ->
+                        chaos.kinds().stream().map(Chaos.Kind::faultKind).filter(kind -> !mayReplace(kind, harshest)))
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /** Whether a kind of fault can do what the failure needs, so that the next hunt would only find this failure again. */
+    private boolean mayReplace(FaultKind kind, FaultKind needed) {
+        boolean needsOnlyLoss = needed == FaultKind.LOSS
+                || remaining(needed).allMatch(fault -> fault.entry().fault().kind() == FaultKind.LOSE);
+        return kind == needed
+                || (needed == FaultKind.CRASH && kind.takesDown())
+                || (needed.cuts() && kind.cuts())
+                || (needsOnlyLoss && kind.dropsMessages());
     }
 }
