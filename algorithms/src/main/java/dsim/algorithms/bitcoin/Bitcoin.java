@@ -7,6 +7,7 @@ import static dsim.fault.FaultKind.PAUSE;
 import static dsim.fault.FaultKind.REORDER;
 import static dsim.fault.FaultKind.SLOW;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -71,8 +72,8 @@ public final class Bitcoin implements AlgorithmProvider {
                         group -> BitcoinClient.factory(group.config()))
                 .summary("fetches a block from Bitcoin full nodes and can submit tampered versions of it")
                 // A client asks each peer once.
-                .tolerates((config, nodes) ->
-                        Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER).withTimeout(config.answerWithin()))
+                .tolerates((config, nodes) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER)
+                        .withTimeout(Comparators.min(config.answerWithin(), config.headersWithin())))
                 .example("nodes: {peer: {run: bitcoin-peer, params: {network: regtest}},"
                         + " c: {run: bitcoin-client, params: {network: regtest, height: 151}}}")
                 .transport(config -> transport(config.network()))
