@@ -3,7 +3,6 @@ package dsim.algorithms.torrent.study;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.algorithm.Param;
 import dsim.algorithm.Study;
 import dsim.algorithm.Trials;
@@ -23,6 +22,7 @@ import dsim.document.Value;
 import dsim.reports.stats.Interval;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +102,10 @@ public final class DistributionStudy {
                     .distinct()
                     .sorted()
                     .toList();
+        }
+
+        int largestSize() {
+            return Collections.max(sizes());
         }
 
         ImmutableList<Point> points(boolean isSwarm) {
@@ -191,7 +195,7 @@ public final class DistributionStudy {
     }
 
     private static Answer answer(Times times) {
-        int nodes = Iterables.getLast(times.sizes());
+        int nodes = times.largestSize();
         return Answer.of(
                         conclusion(times, false, nodes),
                         conclusion(times, true, nodes),
@@ -208,7 +212,7 @@ public final class DistributionStudy {
     }
 
     private static Facts formulas(Times times) {
-        int nodes = Iterables.getLast(times.sizes());
+        int nodes = times.largestSize();
         return Facts.of(
                 "",
                 "The least possible times for N = " + Numbers.grouped(nodes),
@@ -232,7 +236,7 @@ public final class DistributionStudy {
 
     private static Chart chart(Times times) {
         double least = times.sizes().get(0);
-        double most = Iterables.getLast(times.sizes());
+        double most = times.largestSize();
         double[] x = IntStream.rangeClosed(0, CURVE_POINTS)
                 .mapToDouble(i -> least * StrictMath.pow(most / least, (double) i / CURVE_POINTS))
                 .toArray();
