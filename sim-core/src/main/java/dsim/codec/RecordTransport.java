@@ -19,6 +19,23 @@ import java.util.Optional;
  * <p>{@code docs/record-transport.md} describes the encoding with examples. Two transports are equal if they carry the same
  * messages in the same way.
  *
+ * <p>The protocol id is the upper 32 bits of the fingerprint of a string, the signature of the message type. {@link Schema} defines
+ * fingerprints. Signatures are written as follows:
+ *
+ * <ul>
+ *   <li>Primitive and boxed types have the name of the primitive type, such as {@code int}.
+ *   <li>{@code String}, {@code ByteString}, {@code BigInteger} and {@code Address} have their simple class name.
+ *   <li>{@code Duration}, {@code Instant} and {@code Blob} are written like records: {@code Duration{seconds:long,nanos:int}},
+ *       {@code Blob{length:int,hash:long}}.
+ *   <li>Optional types, collections and arrays name their element: {@code ImmutableList<int>}, {@code OptionalInt<int>},
+ *       {@code ImmutableIntArray<int>}.
+ *   <li>A map is written as {@code ImmutableMap<Entry{key:String,value:int}>}.
+ *   <li>An enum is written as {@code State(IDLE,BUSY)}, and a record as {@code News{text:String}}.
+ *   <li>A sealed interface lists its subtypes in the order of their tags: {@code Message[News{text:String}|Received{}]}.
+ * </ul>
+ *
+ * <p>So any change that could give the bytes another meaning also changes the signature. Moving a type to another package does not.
+ *
  * @param <M> the message type
  */
 public final class RecordTransport<M> implements Transport<M> {

@@ -31,6 +31,20 @@ import org.jspecify.annotations.Nullable;
  * receive the same events as in a simulation.
  *
  * <p>{@link #stop} may be called from any thread, all other methods from one.
+ *
+ * <p>A message that cannot be sent or delivered is dropped, and the report counts it under one of these names:
+ *
+ * <ul>
+ *   <li>{@code no-such-node}: A datagram is addressed to an unknown host name.
+ *   <li>{@code cut}: The network is unreachable for a datagram, or sending is not permitted.
+ *   <li>{@code queue-full}: 1 MiB of datagrams is already waiting to be sent.
+ *   <li>{@code malformed}: The received bytes are invalid, or decoding them has thrown an exception.
+ *   <li>{@code oversize}: The message is longer than the transport allows.
+ *   <li>{@code closed}: Bytes have arrived after the node closed the connection.
+ * </ul>
+ *
+ * <p>dsim keeps at most 4,096 connections, and at most 1,024 from one host. To make room for a new connection, it closes the connection
+ * that has been idle longest. If a client reads its answers too slowly, dsim stops reading that client's requests until it catches up.
  */
 public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
 

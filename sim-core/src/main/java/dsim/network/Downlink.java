@@ -7,6 +7,8 @@ package dsim.network;
  *
  * <p>This is a queue with preemptive priority by the order of sending. Messages from one sender in order are served
  * first come, first served.
+ *
+ * <p>With fair queueing, a short message that overtakes large messages uses none of the receiver's download bandwidth.
  */
 final class Downlink {
 

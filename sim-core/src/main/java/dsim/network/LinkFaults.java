@@ -11,7 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The link faults of a network: those in force, and how many messages each has affected. */
+/**
+ * The link faults of a network: those in force, and how many messages each has affected.
+ *
+ * <p>A cut counts every message that it drops, even if another cut overlaps it. A loss counts the dropped messages that would have arrived
+ * without it, and a duplication counts the messages that would have arrived only once. A slowdown counts every message that arrives, and a
+ * reordering counts every datagram that it holds back.
+ *
+ * <p>If a message could be dropped for several reasons, dsim applies cuts first, then the link's own {@code loss}, and then the loss that
+ * faults add.
+ */
 final class LinkFaults {
 
     private static final long NEVER = -1;

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 /**
  * The links of all pairs of nodes, with all rules applied. Nodes that are in the same sets of all rules form a class,
  * and the table has one link for each pair of classes.
+ *
+ * <p>If several rules match a link and set the same field, the last rule wins. There may be at most 4,096 classes.
  */
 final class LinkTable {
 

@@ -1,6 +1,10 @@
 package dsim.network;
 
-/** A model of loss. Formulas and sources: {@code docs/network.md}. */
+/**
+ * A model of loss. Formulas and sources: {@code docs/network.md}.
+ *
+ * <p>Bursts need 32 to 64 bytes of memory for each pair of nodes that has exchanged a message.
+ */
 public sealed interface Loss {
 
     /** The share of lost messages in the long run, 0 to 1. */

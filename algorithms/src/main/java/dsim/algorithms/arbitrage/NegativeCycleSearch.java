@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>For each unsettled step, the minimum costs of returning from its end to its beginning in exactly 1, 2, 3, ... steps bound
  * the length of a profitable cycle through it. These walks may pass a currency twice; a depth-first search bounded by their
  * costs finds the cycle itself.
+ *
+ * <p>To find the wrong rate, the detector compares each step of the cycle with the indirect exchanges between the same two currencies. For
+ * EUR → USD, one indirect exchange is EUR → GBP → USD. The detector blames the step whose rate is farthest above the median of its indirect
+ * rates.
  */
 final class NegativeCycleSearch {
 

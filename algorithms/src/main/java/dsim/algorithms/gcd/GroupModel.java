@@ -20,7 +20,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The GCD and the other members of a recorded {@code live bully}, with their joins, outages and returns. Times are in milliseconds. */
+/**
+ * The GCD and the other members of a recorded {@code live bully}, with their joins, outages and returns. Times are in milliseconds.
+ *
+ * <p>The members that were already in the group get 5 s to elect a leader before the recorded nodes start. Later members join at the
+ * recorded times, counted from that moment.
+ *
+ * <p>For {@code live bully}, dsim also has to infer when the other programs crashed. If a real program stopped answering and never came
+ * back, the scenario crashes its node. If a program closed or changed its port and later returned, the scenario keeps its node down until
+ * that return. A leader does not count as crashed just because it ignored a probe, the message that asks whether it is alive.
+ */
 final class GroupModel implements LiveModel {
 
     /** Members that the GCD already lists have this long to join and to elect a leader. */

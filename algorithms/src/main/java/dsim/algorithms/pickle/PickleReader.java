@@ -12,6 +12,16 @@ import java.util.Optional;
  * function or create an object are refused when they arrive, except by {@link #describe}.
  *
  * <p>Not thread-safe.
+ *
+ * <p>When it reads a value, dsim also refuses:
+ *
+ * <ul>
+ *   <li>sets, out-of-band buffers, strings with a lone surrogate, and values that contain themselves;
+ *   <li>a pickle that is too long or describes too large a value, since 120 bytes with repeated references can describe 2⁴⁰ items;
+ *   <li>values that are nested more than 100 levels deep;
+ *   <li>dictionary keys that contain more than 1,000 items and characters in total, which are slow to hash and compare;
+ *   <li>decimal numbers of more than 4,300 digits, as CPython does.
+ * </ul>
  */
 public final class PickleReader {
 

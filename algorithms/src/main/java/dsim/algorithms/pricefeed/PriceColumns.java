@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 /**
  * The columns that together give the price of a row.
  *
+ * <p>In a table without a header, dsim takes the last two columns as bid and ask if the ask would be at most 5 % above the bid.
+ *
  * @param prices the column of the price, or the two columns of bid and ask
  * @param units the column that says how many units of the base have that price
  */

@@ -8,6 +8,9 @@ import org.apache.commons.math3.special.Erf;
  * <p>Source: Q. H. Vuong, <i>Likelihood Ratio Tests for Model Selection and Non-Nested Hypotheses</i>, Econometrica 57(2),
  * 1989, as in appendix C of Clauset, Shalizi and Newman (2009).
  *
+ * <p>A log-normal can imitate a power law, so its z is usually close to 0 even for a true power law. With extreme parameters, a log-normal
+ * turns into a power law. If that limit fits best, dsim sets z to 0.
+ *
  * @param alternative the alternative distribution
  * @param ratio R, the sum of ln(p<sub>power law</sub>/p<sub>alternative</sub>) over the values: positive if the power
  *     law is more likely

@@ -14,6 +14,22 @@ import java.util.Optional;
  * more run had that extreme value: it is a quantile of the mean under uniformly random weights (the bound of Gaffke,
  * and of Learned-Miller and Thomas), approximated by the beta distribution of equal mean and variance. For values of 0 and 1 that is
  * exactly the interval of Clopper and Pearson.
+ *
+ * <p>The first rule that fits chooses the interval:
+ *
+ * <ul>
+ *   <li>Fewer than 10 values are too few.
+ *   <li>Shares get Gaffke's bounds, with 0 and 1 as the extremes.
+ *   <li>Equal values get no interval.
+ *   <li>Values of 0 and 1 get the interval of Clopper and Pearson, if most are 0 or both occur at least 5 times.
+ *   <li>If fewer than 5 values differ from the median, the values are too few.
+ *   <li>Times that a timeout can prolong get Gaffke's upper bound. The extreme is one timeout longer than the longest run.
+ *   <li>If the skewness is above 0.5 or below −0.5, Student's t is widened. If that moves an end beyond all values, they are too few.
+ *   <li>All other values get Student's t.
+ * </ul>
+ *
+ * <p>If fewer than 10 values differ from the usual value, the interval is extended to include that value. If a metric is never negative,
+ * its interval does not go below 0.
  */
 public record MeanInterval(double mean, Optional<Interval> interval, Method method) {
 

@@ -6,7 +6,16 @@ import dsim.random.StreamKey;
 import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 
-/** Widens Student's t interval on the side of a long tail, where that interval is too short. */
+/**
+ * Widens Student's t interval on the side of a long tail, where that interval is too short.
+ *
+ * <p>The wider interval includes the bootstrap-t interval (Efron and Tibshirani, <i>An Introduction to the Bootstrap</i>). That method
+ * draws 999 new samples from the values, and takes the quantiles of the t statistic from these samples.
+ *
+ * <p>With more than 100 values, Willink's formula saves that time. It is computed like the function {@code ci_willink} of SimOutUtils
+ * (github.com/nunofachada/simoututils), which cites R. Willink, <i>A confidence interval and test for the mean of an asymmetric
+ * distribution</i> (2005).
+ */
 final class SkewedMean {
 
     /** Values with less skewness count as symmetric. */

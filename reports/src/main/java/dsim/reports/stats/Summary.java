@@ -7,7 +7,12 @@ import java.util.Arrays;
 import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.TDistribution;
 
-/** Summary statistics: mean, standard deviation, quantiles and their intervals. Immutable. */
+/**
+ * Summary statistics: mean, standard deviation, quantiles and their intervals. Immutable.
+ *
+ * <p>Standard deviations divide by n − 1. To find the p-quantile of n values, dsim sorts them and interpolates at position 1 + (n − 1)p.
+ * This is definition 7 of Hyndman and Fan (1996).
+ */
 public final class Summary {
 
     private final double[] sorted;

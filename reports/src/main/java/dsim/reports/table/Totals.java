@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Distinguishes rows such as {@code Total} and {@code Max} from data, in which the same words may be names. */
+/**
+ * Distinguishes rows such as {@code Total} and {@code Max} from data, in which the same words may be names.
+ *
+ * <p>In a column of ordinary words, such as a table of word counts, "sum" and "mean" count as totals only in the last rows.
+ */
 final class Totals {
 
     private static final Pattern SURE = Pattern.compile("(Totals?|TOTALS?|(?i:(grand |sub)totals?)):?");

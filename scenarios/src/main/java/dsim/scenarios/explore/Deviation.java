@@ -11,7 +11,13 @@ import dsim.trace.MessageIdentity;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A difference from the base run. It is an ordinary fault, so that a scenario file can contain it. */
+/**
+ * A difference from the base run. It is an ordinary fault, so that a scenario file can contain it.
+ *
+ * <p>The failing scenario that {@code explore} saves may contain a {@code cut} or a {@code slow} with {@code for: 1ns}. This fault hits
+ * only the messages that are sent at that instant. dsim uses it for messages to a client's temporary port, which the faults {@code lose}
+ * and {@code delay} cannot name.
+ */
 public sealed interface Deviation {
 
     /** The kinds of deviations. */

@@ -12,7 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A base run, and the bounds within which other runs deviate from it. */
+/**
+ * A base run, and the bounds within which other runs deviate from it.
+ *
+ * <p>Deadlines count from the last fault. But with {@code --faults late} and a scenario without random faults, each deadline starts at the
+ * event that its check names.
+ */
 public final class Exploration {
 
     private final Scenario written;

@@ -5,7 +5,11 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 
-/** Ends a live run when nothing more can happen, for {@code stop: {when: quiescent}}. */
+/**
+ * Ends a live run when nothing more can happen, for {@code stop: {when: quiescent}}.
+ *
+ * <p>The run ends when the plan is done, no timer is set, and nothing has happened for half a second.
+ */
 final class Quiescence implements TraceSink {
 
     private static final long LOOK_EVERY_NANOS = Duration.ofMillis(100).toNanos();

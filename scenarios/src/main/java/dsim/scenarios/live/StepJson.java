@@ -19,7 +19,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Converts the steps of a live run to JSON and back. An input has a member for each component of its record. */
+/**
+ * Converts the steps of a live run to JSON and back. An input has a member for each component of its record.
+ *
+ * <p>The lines of a recording contain these fields:
+ *
+ * <ul>
+ *   <li>the first line: {@code recording} (the version of the format, which is 3), {@code dsim} (the release), {@code build},
+ *       {@code revisions}, {@code scenario}, {@code definition} (the scenario as {@code check --resolved} prints it), {@code nodes} (the
+ *       addresses of the nodes), and {@code asPlanned} if the run had {@code --as-planned}
+ *   <li>a step: {@code node}, {@code at} (nanoseconds since the start), {@code input}, {@code clock} (the time of day, if the actor has
+ *       read it), {@code does} (a description of what the actor did)
+ *   <li>the last line: {@code ended} (why the run ended), {@code at}, {@code steps}, {@code digest}, {@code sha256} (the hash of all lines)
+ * </ul>
+ *
+ * <p>The other fields of a step depend on its {@code input}:
+ *
+ * <ul>
+ *   <li>{@code start}: The node starts.
+ *   <li>{@code accepted}: A peer connects. Each node numbers its connections from 1. Fields: {@code connection}, {@code peer}.
+ *   <li>{@code bytes}: Bytes arrive on a connection. Fields: {@code connection}, {@code hex}.
+ *   <li>{@code message}: A message arrives. The field {@code hex} contains the encoded message. Fields: {@code connection}, {@code hex}.
+ *   <li>{@code dropped}: Bytes arrive that do not form a valid message. Fields: {@code connection}, {@code what}, {@code size},
+ *       {@code why}.
+ *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}.
+ *   <li>{@code packet}: A datagram arrives. Fields: {@code peer}, {@code hex}.
+ *   <li>{@code unsent}: A datagram could not be sent. Fields: {@code peer}, {@code why}.
+ *   <li>{@code timer}: A timer fires. Timers are numbered in the order in which the node sets them. Fields: {@code number}.
+ *   <li>{@code stored}: The node's storage answers. Fields: {@code hex}.
+ *   <li>{@code planned}: dsim carries out a part of the request or the fault with this position in the scenario, from 0. Fields:
+ *       {@code act}, {@code number}.
+ * </ul>
+ *
+ * <p>If a protocol transfers files, as BitTorrent does, the raw bytes would make the recording too large. So dsim writes a step with the
+ * input {@code message} for each valid message, and with the input {@code dropped} for invalid bytes. For each block of a file, the
+ * recording then contains only the length and the hash.
+ */
 final class StepJson {
 
     private static final String NODE = "node";

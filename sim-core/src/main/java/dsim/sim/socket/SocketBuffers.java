@@ -5,6 +5,9 @@ import dsim.sim.tcp.Flow;
 /**
  * The sizes of the buffers of a socket, by the rules of Linux.
  *
+ * <p>The send buffer holds 4 MiB. A program's receive buffer starts at 128 KiB, and grows by the number of bytes that the program reads, up
+ * to 6 MiB. If the program sets a size, the buffer gets twice that size.
+ *
  * @param sendOption the value of {@code SO_SNDBUF}; 0 if it is not set
  * @param receiveOption likewise of {@code SO_RCVBUF}
  */

@@ -4,6 +4,8 @@ package dsim.sim.tcp;
  * How many segments a sender may have in flight, by the rules of TCP Reno.
  *
  * <p>Sources: RFC 5681, with the first window of RFC 6928, and RFC 2861 for senders that do not use their window.
+ *
+ * <p>While a sender has nothing to send, its congestion window is halved once per retransmission timeout, down to 10 segments.
  */
 final class CongestionWindow {
 

@@ -20,6 +20,14 @@ import org.jspecify.annotations.Nullable;
  * acknowledgement, at the acknowledgement of a later segment, or at a timeout. Acknowledgements are never lost and use no
  * bandwidth, so they are times, not packets. The flow wakes up for one only if it waits for it. Model and limits:
  * {@code docs/network.md}.
+ *
+ * <p>Each transfer keeps only two segments in the network's queue, so several transfers share the bandwidth between them. If the link is
+ * cut, bytes that have not left the sender yet do not get through.
+ *
+ * <p>While the window is full, small writes wait and are combined into larger segments.
+ *
+ * <p>The faults {@code lose} and {@code delay} affect only the first segment of a message, and only when it is first sent. For other
+ * faults, the report counts the affected segments.
  */
 public final class Flow {
 

@@ -20,6 +20,8 @@ import java.util.OptionalInt;
  *
  * <p>On regtest, every second hash meets the target, so half of all tampered blocks would keep a valid proof of work. Each block therefore
  * gets a nonce with which the default tampering misses the target, as it would on the main network.
+ *
+ * <p>So the blocks 1 to 351 have other hashes than in the short chain, but the same transactions.
  */
 final class MinedBlocks {
 

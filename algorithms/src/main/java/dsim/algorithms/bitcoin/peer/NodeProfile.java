@@ -8,6 +8,9 @@ import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
  * Misbehavior}.
  *
  * <p>Departures: bcoin may send its version first, and all implementations support more messages than those for blocks.
+ *
+ * <p>The reactions were observed with local copies of Bitcoin Core 31.99, Knots 29.4.3, btcd 0.26.1 and bcoin 2.2.0. With every profile,
+ * the node limits the number of entries in a message as Bitcoin Core does.
  */
 public enum NodeProfile {
     CORE(

@@ -27,7 +27,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** A Chord node: one member of the ring, or several virtual ones, and the requests of clients. */
+/**
+ * A Chord node: one member of the ring, or several virtual ones, and the requests of clients.
+ *
+ * <p>The node that owns a key gives each change a timestamp, and if copies differ, the newest copy wins. A removal is stored like a change,
+ * so that an older copy cannot bring the value back.
+ */
 public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     public sealed interface Timer {

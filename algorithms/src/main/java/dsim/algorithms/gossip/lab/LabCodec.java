@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * Encodes and decodes the texts of one connection. Most programs send no end mark and rely on reading one message at a time. So the
  * text that has arrived is a message, or several if it contains the beginnings of others; a text that is no message waits for the
  * rest.
+ *
+ * <p>A JSON message may be up to 1 MiB long and nested 200 levels deep. When a peer of the dialect {@code json} connects to dsim, it does
+ * not say at which port it listens. So dsim cannot report the death of that peer.
  */
 final class LabCodec implements Codec<LabMessage> {
 

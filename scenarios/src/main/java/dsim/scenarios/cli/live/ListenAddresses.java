@@ -17,6 +17,16 @@ import java.util.Optional;
 /**
  * Decides where the nodes of a live mode listen.
  *
+ * <p>Some commands have special rules:
+ *
+ * <ul>
+ *   <li>Commands that must tell other programs their address announce the local IP address from which they reach the server, even if they
+ *       listen at 0.0.0.0.
+ *   <li>Nodes of Chord and Berkeley refuse 0.0.0.0, and use the first IP address of a host name.
+ *   <li>The members that a Group Coordinator Daemon starts listen on 127.0.0.1, or at the daemon's IP address if it accepts any host.
+ *   <li>A BitTorrent peer listens on loopback, unless the command line names a tracker or an address to listen at.
+ * </ul>
+ *
  * @param endpoints the remote endpoints on the command line
  */
 record ListenAddresses<C extends Record>(

@@ -19,6 +19,9 @@ import java.util.Optional;
 /**
  * Finds the nodes that the values of {@code link} and {@code unlink} name, for all processes of a run. A value may be the name,
  * identity, address, port or number of a node.
+ *
+ * <p>A link counts only while both of its peers are running. A paused node counts as running, but a program that has exited does not. If
+ * either peer reports {@code unlink}, the link is removed. When a program restarts, dsim forgets the links that it had reported.
  */
 final class LinkReports {
 

@@ -11,7 +11,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Splits a printed list of neighbours, such as {@code [('127.0.0.1', 6001), ('127.0.0.1', 6002)]}, into a value for each. */
+/**
+ * Splits a printed list of neighbours, such as {@code [('127.0.0.1', 6001), ('127.0.0.1', 6002)]}, into a value for each.
+ *
+ * <p>dsim also reads {@code p1 and p2}, {@code (6001, 6002)}, and neighbours with their degrees, as in {@code {6001: 2}}, {@code {'p1': 2}}
+ * or {@code [(6001, 2)]}. It does not guess what {@code (2, 3)}, {@code {2: 3}} or {@code p2 (3)} means, because a small number may be a
+ * node or a degree.
+ */
 final class NeighbourList {
 
     /** A host or a port, in a value such as {@code localhost/127.0.0.1:6001} or {@code ('127.0.0.1', 6001)}. */
