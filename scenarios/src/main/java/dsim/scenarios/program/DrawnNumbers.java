@@ -65,7 +65,11 @@ public final class DrawnNumbers {
     }
 
     private static String wholeNumber(String column, String cell) {
-        Matcher number = WHOLE_NUMBER.matcher(cell);
+        StringBuilder ascii = new StringBuilder(); // East Asian keyboards type full-width digits
+        cell.chars()
+                .forEach(each -> ascii.append(
+                        Character.isDigit(each) ? Character.forDigit(Character.digit(each, 10), 10) : (char) each));
+        Matcher number = WHOLE_NUMBER.matcher(ascii);
         checkArgument(
                 number.matches(),
                 "the column '%s' contains %s. Write a whole number with digits only, or leave the cell empty to let dsim draw a number",

@@ -176,7 +176,7 @@ class LabsIT {
                 "    return hashes[height]",
                 "    for i, h in enumerate(hashes): print(h.hex()[:32], 'block', i, h.hex()[32:])\n    return hashes[height]");
         handIn("assigned", "2 5 3", "int(sys.argv[3])", "int(sys.argv[3]) * (sys.argv[3] == '546')");
-        handIn("wide", "2 open 3");
+        handIn("wide", "2 5 3");
         handIn("own", "2 open 3", "int(sys.argv[3])", "1291");
         handIn("listed", "2 5 3", "int(sys.argv[3])", "1291");
         lab.write(

@@ -99,7 +99,9 @@ class GossipLiveIT {
             Shell.Said said = peer.prints("peer cannot connect to 127.0.0.1").stop();
 
             assertEquals(ExitCode.UNREACHABLE, said.exitCode(), said.out());
-            assertTrue(said.err().endsWith("none left out\ndsim: too few seeds answered\n"), said.err());
+            assertTrue(
+                    said.err().endsWith("none left out\ndsim: too few seeds answered with a list of peers\n"),
+                    said.err());
         }
     }
 

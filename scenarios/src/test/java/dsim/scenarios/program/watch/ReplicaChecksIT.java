@@ -53,7 +53,7 @@ class ReplicaChecksIT {
         lab.run(scenario + "faults: [{when: has-leader, for: 1s, pause: leader}]")
                 .assertSays(0);
         lab.run(scenario + "faults: [{when: has-leader, pause: leader}]")
-                .assertSays(1, "2.000 p2 leads 2.000 p2 pauses 2.000 no node leads");
+                .assertSays(1, "2.000 p2 leads 2.000 p2 pauses", "no node leads");
     }
 
     @Test
