@@ -17,7 +17,7 @@ import java.util.Optional;
  * The checks with {@code as-written: true} that were removed from a scenario, because an option or another file has changed it. A
  * record contains the scenario without these checks, so its replay does not judge them either.
  *
- * @param checks the condition or the metric of each check, such as {@code messages.sent}
+ * @param checks the condition or the metric of each check, such as {@code messages.sent} or {@code leader-agreed within 6s}
  */
 public record SetAside(ImmutableSet<String> checks) {
 
@@ -50,10 +50,17 @@ public record SetAside(ImmutableSet<String> checks) {
                 .filter(check -> before.contains(FlowText.of(check)))
                 .toList();
         checks.items().removeAll(removed);
-        return new SetAside(removed.stream()
-                .flatMap(check -> SUBJECTS.stream().flatMap(key -> check.value(key).stream()))
-                .map(FlowText::of)
-                .collect(ImmutableSet.toImmutableSet()));
+        return new SetAside(
+                removed.stream().flatMap(check -> name(check).stream()).collect(ImmutableSet.toImmutableSet()));
+    }
+
+    /** The name includes the deadline, because another check may still demand the same condition without a deadline. */
+    private static Optional<String> name(Tree.Mapping check) {
+        String deadline = check.text("within").map(time -> " within " + time).orElse("");
+        return SUBJECTS.stream()
+                .flatMap(key -> check.value(key).stream())
+                .findFirst()
+                .map(subject -> FlowText.of(subject) + deadline);
     }
 
     public SetAside and(SetAside other) {

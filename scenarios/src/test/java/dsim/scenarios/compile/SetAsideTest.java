@@ -60,6 +60,16 @@ class SetAsideTest {
     }
 
     @Test
+    void namesTheDeadlineOfACheck() throws BrokenRecordException {
+        Shell.Said said =
+                Shell.in(directory).run("run", "bully-smallest-wins", "--set", "network.latency=9ms", "--json");
+
+        assertEquals(
+                List.of("leader-agreed within 6s"),
+                JsonReader.object(said.out()).get("setAside"));
+    }
+
+    @Test
     void replaysARecordWithoutTheCheck() throws IOException {
         Files.writeString(directory.resolve("s.yaml"), SCENARIO);
         Shell.in(directory)
