@@ -99,6 +99,20 @@ class ElectionsCommandTest {
         }
     }
 
+    /** The ring's count does not depend on the starter, and Bully's best and worst case need one election each. */
+    @Test
+    void addsOnlyTheExtremeCasesForManyLiveNodes() throws IOException {
+        measure("--sizes", "33", "--seeds", "1", "--csv", "out.csv");
+
+        List<TableRow> rows = ImmutableList.copyOf(
+                TableRows.verbatim(Files.readString(directory.resolve("out.csv")), Separator.COMMA));
+        int n = rows.get(0).cells().indexOf("n");
+        int withAllStarting = 2;
+        assertEquals(
+                3 + withAllStarting,
+                rows.stream().filter(row -> row.cell(n).equals("34")).count());
+    }
+
     @Test
     void marksEachPrintedCountInTheCsvFile() throws IOException {
         measure("--sizes", "5,6,20", "--csv", "out.csv");

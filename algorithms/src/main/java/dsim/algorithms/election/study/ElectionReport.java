@@ -264,7 +264,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                         "Messages are counted when they are sent, those to crashed nodes included: ELECTION, OK and"
                                 + " COORDINATOR. Acknowledgements (ACKs) count only where a row says so."
                                 + " No message is lost, latency is constant, nodes do not probe.",
-                        "A measured mean needs an election by each starter: –, where only some were tried.",
+                        "A measured mean needs an election by each starter. Where a table shows –, add --initiators all.",
                         "Growth: the measured worst case grows like the number of nodes to this power.")));
         return new Document(
                 "Messages of leader elections",
