@@ -29,6 +29,12 @@ final class KeyValueRows {
     /** A line such as {@code oak: tree}, {@code oak=tree} or {@code oak -> tree}. */
     private static final Pattern TYPED_PAIR = Pattern.compile("[^\\t,;|\"]+?(?::\\s| (?:=|=>|->|→) )|\\w+=\\w");
 
+    /** A separator as programs write it. It shows that the colon in {@code Alien: Covenant,2017} belongs to the key. */
+    private static final Pattern EXPORTED_SEPARATOR = Pattern.compile("[^:\\s][\\t,;|]\\S");
+
+    /** A tab between two cells, unlike a tab that indents a line, ends it, or pads another separator. */
+    private static final Pattern SEPARATING_TAB = Pattern.compile("[^\\s,;|] *\\t[ \\t]*[^\\s,;|]");
+
     private KeyValueRows() {}
 
     /** The clean table; empty if the text has only one column, or more than three of which none is named {@code key}. */
@@ -43,8 +49,8 @@ final class KeyValueRows {
                         Separator.BLANKS)
                 .filter(each -> TableRow.usualSize(sample(lines, each)) > 1)
                 .max(Comparator.comparing((Separator each) -> header(sample(lines, each)) >= 0)
-                        .thenComparing(
-                                each -> each == Separator.TAB && !lines.contains(",\t") && !lines.contains(";\t"))
+                        .thenComparing(each -> each == Separator.TAB
+                                && SEPARATING_TAB.matcher(lines).find())
                         .thenComparing(each -> each != Separator.BLANKS)
                         .thenComparing(each -> TableRow.usualSize(sample(lines, each))))
                 .orElse(Separator.COMMA);
@@ -53,7 +59,7 @@ final class KeyValueRows {
             refuseTypedPairs(lines);
         }
         return isNarrow(sample) || namesKeys(sample)
-                ? Optional.of(written(content(TableRows.of(lines, separator))))
+                ? Optional.of(written(content(TableRows.of(lines, separator)), separator))
                 : Optional.empty();
     }
 
@@ -64,7 +70,8 @@ final class KeyValueRows {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
         List<String> pairs = entries.stream()
-                .filter(line -> TYPED_PAIR.matcher(line).lookingAt())
+                .filter(line -> TYPED_PAIR.matcher(line).lookingAt()
+                        && !EXPORTED_SEPARATOR.matcher(line).find())
                 .toList();
         if (2 * pairs.size() > entries.size()) {
             throw new TableException(
@@ -139,7 +146,7 @@ final class KeyValueRows {
     }
 
     /** If the first line has none of the usual names, it is stored like the other lines, so that no entry is lost. */
-    private static CleanTable written(List<TableRow> all) {
+    private static CleanTable written(List<TableRow> all, Separator separator) {
         int header = header(all);
         List<String> names = header >= 0
                 ? all.get(header).cells()
@@ -148,7 +155,9 @@ final class KeyValueRows {
                 .skip(header + 1L)
                 .filter(row -> !row.cells().equals(names))
                 .toList();
-        if (header < 0 && rows.stream().allMatch(row -> row.cell(0).matches(".+[;|].+"))) {
+        if (header < 0
+                && separator != Separator.TAB
+                && rows.stream().allMatch(row -> row.cell(0).matches(".+[;|].+"))) {
             throw new TableException(all.get(0).line(), "the lines contain several kinds of separators: " + ADVICE);
         }
         List<Integer> columns = columns(names);

@@ -48,6 +48,16 @@ class KeyValueRowsTest {
                 CsvTable.parse(CsvTable.clean("oak\ttall, old, green\n").text()).rows());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Alien: Covenant,2017", "Alien: Covenant;2017", "Alien: Covenant\t2017", "a=b,2017", "a|b\t2017"
+            })
+    void keepsPunctuationInTheKeysOfAnExportedTable(String line) {
+        assertEquals(
+                Map.of(line.replaceAll(".2017", ""), Map.of("value", "2017")),
+                CsvTable.parse(CsvTable.clean(line).text()).rows());
+    }
+
     @Test
     void keepsColonsInNamedKeys() {
         assertEquals(
@@ -62,6 +72,7 @@ class KeyValueRowsTest {
             strings = {
                 "oak: tree\nrose: flower",
                 "oak = tree",
+                "oak:\ttree",
                 "oak: tall, old",
                 "oak;tall, old, green",
                 "key,value\n",
