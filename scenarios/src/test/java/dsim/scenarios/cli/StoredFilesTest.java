@@ -125,6 +125,22 @@ class StoredFilesTest {
     }
 
     @Test
+    void areRejectedForAChangedSystemRatherThanForTheirEnd() {
+        shell.run(
+                "run",
+                "bully-smallest-wins",
+                "--set",
+                "stop.at=25s",
+                "--set",
+                "network.latency=6ms",
+                "--out",
+                "changed");
+
+        shell.run("replay", "changed", "--against", "bully-smallest-wins")
+                .assertSays(ExitCode.FAILED, "network.latency");
+    }
+
+    @Test
     void areAcceptedWithTheSimpleTcpOnlyIfTheirReleaseHadNoOther() {
         shell.run("run", "torrent-seed-leaves", "--set", "network.tcp=simple", "--out", "simple");
 

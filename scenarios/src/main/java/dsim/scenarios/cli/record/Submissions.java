@@ -231,7 +231,7 @@ public final class Submissions {
         boolean isOtherEdition = console.algorithms().scenarios().has(expected)
                 && !run.record().plan().version().equals(BuildVersion.number());
         Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition, run.stored());
-        return wanted.map(tree -> TreeDifference.first(
+        return wanted.map(tree -> difference(
                         compared(run.reading(), !isOtherEdition, run.stored()).orElseThrow(), tree))
                 .orElse(Optional.of("the seed '" + seed + "' is invalid"))
                 .filter(difference -> !isOtherEdition || !passesWithSameEvents(run, seed))
@@ -240,6 +240,16 @@ public final class Submissions {
                                 ? "; compare the one shipped with "
                                         + run.stored().origin()
                                 : ""));
+    }
+
+    /** Prefers a difference in the simulated system, because releases also change the end and the checks of a shipped scenario. */
+    private static Optional<String> difference(Tree.Mapping recorded, Tree.Mapping wanted) {
+        Optional<String> anywhere = TreeDifference.first(recorded, wanted);
+        for (String key : List.of("stop", "expect")) {
+            recorded.remove(key);
+            wanted.remove(key);
+        }
+        return TreeDifference.first(recorded, wanted).or(() -> anywhere);
     }
 
     /** A later release may write a shipped scenario differently. The record still counts if today's file gives the same run, and passes. */
