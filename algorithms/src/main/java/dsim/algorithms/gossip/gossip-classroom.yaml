@@ -15,7 +15,7 @@ nodes:
   peer: {run: gossip-peer, count: 10, start: {at: 1s, every: 1s}, params: {seeds: seed, attach: top-half}}
 
 faults:
-  - {at: 70s, crash: peer4}
+  - {at: 70s, crash: peer4}  # fewer peers: --set faults[0].crash=peer2
 
 expect:
   - {always: no-duplicate-delivery}

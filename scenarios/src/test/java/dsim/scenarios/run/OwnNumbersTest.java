@@ -43,6 +43,7 @@ class OwnNumbersTest {
         chord-paper-ring               | nodes.n.count=4 nodes.n.params.ids=[3,17,40,60] workload[0].key=9 network.latency=200ms
         chord-paper-ring               | nodes.n.count=3 nodes.n.params.bits=3 nodes.n.params.ids=[0,1,3] workload[0].key=6
         bitcoin-tampered-block         | nodes.p.count=8 network.latency=1s
+        gossip-classroom               | nodes.peer.count=3 faults[0].crash=peer2
         gossip-classroom               | nodes.peer.count=5 nodes.seed.count=5 network.latency=300ms
         gossip-classroom               | nodes.peer.count=14 nodes.peer.start.every=9s
         gossip-classroom               | nodes.peer.count=20 nodes.peer.start.every=7s
@@ -66,6 +67,7 @@ class OwnNumbersTest {
 
         assertEquals(verdict, report.get("verdict").asString());
         assertEquals(seconds * 1_000_000_000, report.get("virtualNanos").asLong());
+        assertEquals(seconds == 250, report.get("answer").toString().contains("stop.done-between=100s..10h"));
     }
 
     /** 20 copies of 15 Gbit take 10,000 s at 30 Mbit/s, and 8,333 s at 30 + 20 × 0.3 Mbit/s. */
