@@ -5,11 +5,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.pickle.Pickled;
 import dsim.algorithms.pickle.PythonText;
 import dsim.codec.Addressed;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -38,7 +41,13 @@ public sealed interface GroupMessage {
     }
 
     /** A request that a GCD or a member refuses; the codec has determined the answer. */
-    record InvalidRequest(Reply answer) implements GroupMessage {}
+    record InvalidRequest(Reply answer) implements GroupMessage, MaybeForeign {
+        /** Only a request that is no pickle gets a bare text as its answer. */
+        @Override
+        public Optional<ByteString> foreignBytes() {
+            return answer.isPickled() ? Optional.empty() : Optional.of(ByteString.empty());
+        }
+    }
 
     record Addresses(ImmutableList<Address> members) implements GroupMessage, Addressed<GroupMessage> {
         @Override
@@ -59,7 +68,12 @@ public sealed interface GroupMessage {
      *
      * @param isPickled false: a bare text
      */
-    record Reply(String text, boolean isPickled) implements GroupMessage {}
+    record Reply(String text, boolean isPickled) implements GroupMessage, MaybeForeign {
+        @Override
+        public Optional<ByteString> foreignBytes() {
+            return isPickled ? Optional.empty() : Optional.of(ByteString.of(text.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
 
     record Hello() implements GroupMessage {}
 

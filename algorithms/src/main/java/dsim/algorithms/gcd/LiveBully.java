@@ -56,6 +56,7 @@ final class LiveBully implements AdvisingObserver {
 
     private final Multiset<String> sent = LinkedHashMultiset.create();
     private final Multiset<String> received = LinkedHashMultiset.create();
+    private boolean isReplyForeign;
     private boolean isDone;
 
     LiveBully(GcdBullyConfig config, Options options) {
@@ -170,8 +171,10 @@ final class LiveBully implements AdvisingObserver {
             leaders.put(node, follows.leader().toString());
         } else if (event.subject() instanceof ElectionObservation) {
             leaders.put(node, NONE);
+        } else if (event.subject() instanceof GroupMessage.Reply reply) {
+            isReplyForeign = reply.foreignBytes().isPresent();
         } else if (failure.isPresent() && event.subject() instanceof GcdRefused refused) {
-            failure = Optional.of(LiveClient.refusal(gcd, refused));
+            failure = Optional.of(LiveClient.refusal(gcd, refused, isReplyForeign));
             isDone = true;
         } else if (failure.isPresent() && event.subject() instanceof GcdUnreachable none) {
             failure = Optional.of("no GCD at " + gcd + ": " + none.why());

@@ -34,6 +34,7 @@ final class LiveClient implements LiveObserver {
             Table.titled("members", "Members", Column.words("member", "member"), Column.below("answer", "answer"));
     private Optional<String> failure;
     private int answered;
+    private boolean isReplyForeign;
     private boolean isDone;
 
     LiveClient(Address gcd) {
@@ -52,8 +53,10 @@ final class LiveClient implements LiveObserver {
             members.row(silent.member(), silent.why());
         } else if (event.subject() instanceof GcdUnreachable none) {
             failure = Optional.of("no GCD at " + gcd + ": " + none.why());
+        } else if (event.subject() instanceof GroupMessage.Reply reply) {
+            isReplyForeign = reply.foreignBytes().isPresent();
         } else if (event.subject() instanceof GcdRefused refused) {
-            failure = Optional.of(refusal(gcd, refused));
+            failure = Optional.of(refusal(gcd, refused, isReplyForeign));
         } else if (event.subject() instanceof Finished) {
             isDone = true;
         }
@@ -63,7 +66,11 @@ final class LiveClient implements LiveObserver {
         return "no list from the GCD at " + gcd + " before the time was over";
     }
 
-    static String refusal(Address gcd, GcdRefused refused) {
+    /** An answer in another protocol is not quoted here, because every live command quotes such bytes after its failure. */
+    static String refusal(Address gcd, GcdRefused refused, boolean isForeign) {
+        if (isForeign) {
+            return "no list from the GCD at " + gcd;
+        }
         return "the GCD at " + gcd + " answers '" + refused.answer() + "'" + hint(gcd, refused.answer());
     }
 

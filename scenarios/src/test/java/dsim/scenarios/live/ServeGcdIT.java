@@ -162,7 +162,13 @@ class ServeGcdIT {
                             String.valueOf(told.get("ended")),
                             String.valueOf(told.get("scenario")),
                             String.valueOf(told.get("verdict"))));
-            assertEquals("", err.lines().collect(Collectors.joining("\n")));
+            // The three callers that sent no pickle are named, and nothing else is printed.
+            assertEquals(
+                    ImmutableList.of(true, true, true),
+                    err.lines()
+                            .filter(line -> !line.startsWith(" "))
+                            .map(line -> line.startsWith("dsim: 127.0.0.1:"))
+                            .toList());
         } finally {
             process.destroyForcibly();
         }

@@ -93,6 +93,30 @@ class WithoutResultIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "gcd SERVER --gcd-within 5min",
+                "bully --gcd SERVER --answer-within 5min --coordinator-within 10min"
+            })
+    void quoteALineOfTextFromAGcd(String command) throws IOException {
+        try (ServerSocket server = server()) {
+            answerOnce(server, "Welcome!\n".getBytes(StandardCharsets.US_ASCII));
+
+            live(command, server).assertSays(ExitCode.UNREACHABLE, "understand: \"Welcome!\"");
+        }
+    }
+
+    @Test
+    void areQuotedByAGcd() throws IOException {
+        try (Program gcd = Program.dsim(directory, "serve", "gcd", "--port", "0");
+                Socket caller = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(gcd.port()))) {
+            caller.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
+
+            gcd.prints("understand: \"hello\"");
+        }
+    }
+
     @Test
     void takeNoErrorMessageForAListOfPeers() throws IOException {
         try (ServerSocket server = server()) {

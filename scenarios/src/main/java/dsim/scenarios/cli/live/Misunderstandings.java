@@ -75,12 +75,21 @@ final class Misunderstandings implements TraceSink {
             Optional<ByteString> foreign =
                     event.subject() instanceof MaybeForeign message ? message.foreignBytes() : Optional.empty();
             hasUnderstood |= foreign.isEmpty();
-            foreign.ifPresent(bytes -> onUnreadable(
-                    new Conversation(Address.parse(event.peer().host()), Stage.HEARD, bytes, event.timeNanos())));
+            foreign.ifPresent(bytes -> onForeign(Address.parse(event.peer().host()), bytes, event.timeNanos()));
         } else if (isUnreadable(event)) {
             host.conversations().stream()
                     .filter(each -> each.peer().port() == event.node().port()
                             && each.peer().toString().equals(event.node().host()))
+                    .forEach(this::onUnreadable);
+        }
+    }
+
+    private void onForeign(Address peer, ByteString bytes, long nanos) {
+        if (bytes.size() > 0) {
+            onUnreadable(new Conversation(peer, Stage.HEARD, bytes, nanos));
+        } else {
+            host.conversations().stream()
+                    .filter(each -> each.peer().equals(peer))
                     .forEach(this::onUnreadable);
         }
     }
