@@ -36,7 +36,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel. */
+/**
+ * Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel.
+ *
+ * <p>To save time, {@code grade} skips a student's remaining seeds after "did not start" or "endless loop". A program that is merely
+ * slow is still run with all seeds, so the marks do not depend on how busy the machine is.
+ */
 public final class Grading {
 
     /**

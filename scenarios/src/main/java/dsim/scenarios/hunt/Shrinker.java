@@ -42,6 +42,17 @@ import java.util.stream.Stream;
 /**
  * Shrinks a scenario that fails: removes what the failure does not need. Random numbers are keyed by what they are for, so that a
  * removed fault or node leaves the rest of the run almost unchanged.
+ *
+ * <p>{@code hunt} keeps a change only if the same check still fails on the same node. But a smaller scenario could also fail for a new
+ * reason, which the mended program could not avoid. These rules guard against that:
+ *
+ * <ul>
+ *   <li>A temporary fault never becomes permanent. A crash keeps its restart, and a partition keeps its heal.
+ *   <li>If the original scenario passes without faults, random loss and variations, the smaller scenario must pass without them too.
+ *   <li>If a check waits for the effect of a fault, such as the line "p2 has crashed", that fault stays.
+ *   <li>If the checker has failed, the planned faults stay. The checker must fail with the same message, apart from numbers and names
+ *   such as {@code p2}.
+ * </ul>
  */
 public final class Shrinker {
 

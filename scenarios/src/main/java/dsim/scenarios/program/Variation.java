@@ -4,7 +4,13 @@ import dsim.node.Behaviour;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** A way in which the real runs of a program differ. Simulated runs differ in that way only if a key of the group says so. */
+/**
+ * A way in which the real runs of a program differ. Simulated runs differ in that way only if a key of the group says so.
+ *
+ * <p>With {@code hash: own},
+ * each Python process gets its own {@code hash()} of strings, and so its own order of sets. dsim uses eight different hash
+ * functions, so the ninth process hashes like the first. Each Java process gets its own order of {@code Set.of} and {@code Map.of}.
+ */
 public enum Variation {
     SWITCHES("switches", "anywhere", "thread switches"),
     WRITES("writes", "random", "TCP writes that merge or split"),

@@ -26,7 +26,12 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Compiles a program, unless the cache has the result for these files. */
+/**
+ * Compiles a program, unless the cache has the result for these files.
+ *
+ * <p>The class path begins with the compiled sources. Next comes the root folder of the main file's package, and then the entries of
+ * {@code -cp} in their order.
+ */
 final class ProgramBuilder {
 
     private static final String CLASSES = "classes";

@@ -7,7 +7,15 @@ import dsim.scenarios.program.ProgramObservation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words what the runtimes of both languages report about threads that cannot go on. */
+/**
+ * Words what the runtimes of both languages report about threads that cannot go on.
+ *
+ * <p>If the program could still free deadlocked threads, for example by an interrupt, dsim reports the deadlock only if it lasts until the
+ * end of the run.
+ *
+ * <p>Whenever a check fails, the report shows where threads are still waiting for a lock. There is also a warning if tasks are still
+ * queued in a thread pool that has not started any task for one virtual second.
+ */
 final class StuckThreads {
 
     private static final int THREADS_MAX = 6;
