@@ -30,7 +30,7 @@ final class KeyValueRows {
     private static final Pattern TYPED_PAIR = Pattern.compile("[^\\t,;|\"]+?(?::\\s| (?:=|=>|->|→) )|\\w+=\\w");
 
     /** A separator as programs write it. It shows that the colon in {@code Alien: Covenant,2017} belongs to the key. */
-    private static final Pattern EXPORTED_SEPARATOR = Pattern.compile("[^:\\s][\\t,;|]\\S");
+    private static final Pattern EXPORTED_SEPARATOR = Pattern.compile("[^:\\s][\\t,;|]\\S|\\w {2,}\\w");
 
     /** A tab between two cells, unlike a tab that indents a line, ends it, or pads another separator. */
     private static final Pattern SEPARATING_TAB = Pattern.compile("[^\\s,;|] *\\t[ \\t]*[^\\s,;|]");
@@ -58,8 +58,9 @@ final class KeyValueRows {
         if (header(sample) < 0 || separator == Separator.BLANKS || separator == Separator.GAPS) {
             refuseTypedPairs(lines);
         }
+        boolean isSeparatorCertain = separator == Separator.TAB || lines.startsWith("\"");
         return isNarrow(sample) || namesKeys(sample)
-                ? Optional.of(written(content(TableRows.of(lines, separator)), separator))
+                ? Optional.of(written(content(TableRows.of(lines, separator)), isSeparatorCertain))
                 : Optional.empty();
     }
 
@@ -146,7 +147,7 @@ final class KeyValueRows {
     }
 
     /** If the first line has none of the usual names, it is stored like the other lines, so that no entry is lost. */
-    private static CleanTable written(List<TableRow> all, Separator separator) {
+    private static CleanTable written(List<TableRow> all, boolean isSeparatorCertain) {
         int header = header(all);
         List<String> names = header >= 0
                 ? all.get(header).cells()
@@ -156,7 +157,7 @@ final class KeyValueRows {
                 .filter(row -> !row.cells().equals(names))
                 .toList();
         if (header < 0
-                && separator != Separator.TAB
+                && !isSeparatorCertain
                 && rows.stream().allMatch(row -> row.cell(0).matches(".+[;|].+"))) {
             throw new TableException(all.get(0).line(), "the lines contain several kinds of separators: " + ADVICE);
         }

@@ -50,11 +50,18 @@ class KeyValueRowsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Alien: Covenant,2017", "Alien: Covenant;2017", "Alien: Covenant\t2017", "a=b,2017", "a|b\t2017"
+            strings = {
+                "Alien: Covenant,2017",
+                "Alien: Covenant;2017",
+                "Alien: Covenant\t2017",
+                "a=b,2017",
+                "I: a  2017",
+                "\"a;b\",2017",
+                "a|b\t2017"
             })
     void keepsPunctuationInTheKeysOfAnExportedTable(String line) {
         assertEquals(
-                Map.of(line.replaceAll(".2017", ""), Map.of("value", "2017")),
+                Map.of(line.replaceAll("\"|\\W+2017", ""), Map.of("value", "2017")),
                 CsvTable.parse(CsvTable.clean(line).text()).rows());
     }
 
