@@ -181,7 +181,7 @@ class LabsIT {
         handIn("listed", "2 5 3", "int(sys.argv[3])", "1291");
         lab.write(
                 "lab/class.csv",
-                Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291\nassigned,546\nwide,１７０\n");
+                Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291.0\nassigned,546\nwide,１７０\n");
 
         assertEquals(expected, marks("handshake", "fetches", "tampers"));
     }
