@@ -248,7 +248,10 @@ class AnswerTest {
     void showsTheCauseOfAFailure() {
         Shell.in(directory)
                 .run("run", "bully-leader-crash", "--seed", "10152", "--brief")
-                .assertSays(ExitCode.FAILED, "p6 and p7 lead at once", "The check 'always at-most-one-leader' fails");
+                .assertSays(
+                        ExitCode.FAILED,
+                        "p7 -> p6: Coordinator leader=7 (lost)",
+                        "The check 'always at-most-one-leader' fails");
     }
 
     @Test

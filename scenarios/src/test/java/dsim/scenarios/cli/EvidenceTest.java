@@ -59,7 +59,7 @@ class EvidenceTest {
     @Test
     void namesTheClockThatWasNeverCorrected() {
         JsonNode check = json(
-                        ExitCode.FAILED,
+                        5,
                         "run clocks-exam-and-course --set faults=[{\"at\":0s,\"cut\":{\"from\":server,\"to\":phone}}]")
                 .get("checks")
                 .get(1);
@@ -83,7 +83,7 @@ class EvidenceTest {
                 .out());
 
         assertTrue(run.get("metrics").get("seeds.wrong-degrees").isNull());
-        assertTrue(run.at("/checks/7/vacuous").asBoolean());
+        assertTrue(run.at("/checks/4/vacuous").asBoolean());
     }
 
     /** The announcement of the restarted leader takes one latency. */

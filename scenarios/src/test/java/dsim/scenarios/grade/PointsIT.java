@@ -77,8 +77,9 @@ class PointsIT {
                             "finally prints 'ready'",
                             "checks"));
         }
-        String events = Files.readString(lab.directory().resolve("m-bob.html"))
-                .replaceFirst("(?s).*events of the run.*?(<pre.*?</pre>).*", "$1");
+        String page = Files.readString(lab.directory().resolve("m-bob.html"));
+        int trail = page.indexOf("Trail of the failure");
+        String events = page.substring(trail, page.indexOf("</table>", trail));
         assertTrue(events.contains("maybe") && !events.contains("later"), events);
         assertTrue(Files.readString(lab.directory().resolve("m-bob.yaml")).contains("60s"));
     }
