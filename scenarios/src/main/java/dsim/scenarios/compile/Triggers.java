@@ -2,11 +2,25 @@ package dsim.scenarios.compile;
 
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.program.watch.Prints;
 
 /** Finds out before a run whether the event after {@code after:} can happen. */
 public final class Triggers {
 
     private Triggers() {}
+
+    /** Whether a check waits for a printed line after an event that a planned fault causes. */
+    public static boolean awaitsLineAfterPlan(ExpectationSpec spec, FaultSchedule faults) {
+        if (!(spec instanceof ExpectationSpec.Eventually claim)) {
+            return false;
+        }
+        Object condition = claim.check().definition().condition();
+        return condition instanceof Prints
+                && faults.entries().stream()
+                        .anyMatch(entry -> !entry.isRandom()
+                                && mayCause(entry, claim.after().word()));
+    }
 
     public static boolean mayHappen(String word, FaultSchedule faults) {
         return word.equals("start")

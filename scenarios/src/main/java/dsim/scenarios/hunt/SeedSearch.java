@@ -106,11 +106,19 @@ public final class SeedSearch {
                             ImmutableLongArray.copyOf(
                                     Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
                             Evidence.of(result, scenario, endings),
-                            result.warnings(),
+                            isCut(result) ? warningsOfCutRun(result) : result.warnings(),
                             IgnoredSettings.in(result.sections()),
                             result.digest(),
                             aim,
                             isCut(result) ? result.virtualNanos() : WHOLE));
+        }
+
+        /** The other checks of such a run were not tested only because it was stopped. */
+        private static ImmutableList<String> warningsOfCutRun(RunResult result) {
+            return result.warnings().stream()
+                    .filter(warning -> result.verdicts().stream()
+                            .noneMatch(verdict -> verdict.isVacuous() && warning.contains(verdict.name())))
+                    .collect(ImmutableList.toImmutableList());
         }
 
         private static boolean isCut(RunResult result) {

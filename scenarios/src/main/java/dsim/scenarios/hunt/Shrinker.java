@@ -14,7 +14,9 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.fault.plan.Holds;
 import dsim.random.Seed;
+import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.Triggers;
 import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
@@ -350,6 +352,7 @@ public final class Shrinker {
                 .filter(failing -> !isTolerated
                         || BrokenAssumptions.of(failing.result(), failing.failure())
                                 .isEmpty())
+                .filter(failing -> awaitsLineAfterPlan(failing) || !awaitsLineAfterPlan(best))
                 .filter(failing -> cause.isKeptBy(candidate));
         same.ifPresentOrElse(this::keep, () -> rejected.add(candidate.text()));
         listener.onProgress(Numbers.counted(best.nodes().size(), "node") + ", "
@@ -357,6 +360,14 @@ public final class Shrinker {
                 + Numbers.counted(best.draft().list(WORKLOAD).size(), "action") + " after "
                 + Numbers.counted(runs, "run"));
         return same.isPresent();
+    }
+
+    /** Without its planned event, such a check would demand its line after the random events instead. */
+    private boolean awaitsLineAfterPlan(Failing failing) {
+        Scenario scenario = failing.result().scenario();
+        return scenario.claims().stream()
+                .anyMatch(claim -> ExpectationText.of(claim).equals(wanted.check())
+                        && Triggers.awaitsLineAfterPlan(claim, scenario.faults()));
     }
 
     private void keep(Failing smaller) {

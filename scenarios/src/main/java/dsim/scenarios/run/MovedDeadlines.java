@@ -1,15 +1,19 @@
 package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dsim.check.Condition;
 import dsim.check.Eventually;
+import dsim.check.Expectation;
 import dsim.check.Trigger;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.Holds;
 import dsim.scenarios.compile.Triggers;
 import dsim.scenarios.model.ExpectationSpec;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +73,55 @@ final class MovedDeadlines {
                                                 && fault.to() > trigger),
                 (trigger, end) -> leavesNoChance(claim, trigger, end));
         return check;
+    }
+
+    /**
+     * The sink through which a check gets the events. A program may print its line only once, after the event that the plan causes. So a
+     * random event of the same kind neither demands the line nor makes it stale.
+     */
+    TraceSink sinkOf(ExpectationSpec spec, Expectation check) {
+        if (random.entries().isEmpty()
+                || !(spec instanceof ExpectationSpec.Eventually claim)
+                || !Triggers.awaitsLineAfterPlan(claim, all)) {
+            return check;
+        }
+        return new TraceSink() {
+            @Override
+            public void on(TraceEvent event) {
+                if (!claim.after().isAt(event) || isPlanned(event)) {
+                    check.on(event);
+                }
+            }
+
+            @Override
+            public ImmutableSet<TraceEvent.Kind> kinds() {
+                return check.kinds();
+            }
+
+            @Override
+            public void onEndOfRun(long endNanos) {
+                check.onEndOfRun(endNanos);
+            }
+        };
+    }
+
+    /** A random crash counts too if it lasts until a planned crash, which may take over its node without a further event. */
+    private boolean isPlanned(TraceEvent event) {
+        long now = event.timeNanos();
+        return periods()
+                .anyMatch(period -> period.from() == now
+                        || period.to() == now
+                        || event.kind() == TraceEvent.Kind.CRASH
+                                && period.fault().fault().kind().takesDown()
+                                && period.from() > now
+                                && randomCrashSpans(now, period.from()));
+    }
+
+    private boolean randomCrashSpans(long from, long to) {
+        return random.entries().stream()
+                .anyMatch(fault -> fault.fault().kind().takesDown()
+                        && fault.at().toNanos() <= from
+                        && new FaultSchedule(ImmutableList.of(fault)).end().toNanos() >= to);
     }
 
     /**

@@ -71,4 +71,20 @@ class StormOfProgramsIT {
 
         lab.dsim("hunt s.yaml --storm --seeds 1..2 --faults " + kinds).assertSays(exitCode);
     }
+
+    /** Only the second start of a prints the line. The plan restarts a at 5 s. */
+    @ParameterizedTest
+    @CsvSource({"1s, recovered, 0", "8s, recovered, 0", "8s, confused, 1"})
+    void demandsALineOnlyAfterThePlannedRestart(String randomCrashAt, String line, int exitCode) throws IOException {
+        lab.write(
+                "a.py",
+                "print('" + line + "' if os.path.exists('f') else 'new'); open('f', 'w').close(); time.sleep(99)");
+        lab.write("idle.py", "time.sleep(99)");
+
+        lab.run("nodes: {a: {python: a.py}, b: {python: idle.py}}\n"
+                        + "faults: [{at: 4s, for: 1s, crash: a}, {at: " + randomCrashAt
+                        + ", for: 1s, crash: b, random: true}]\n"
+                        + "expect: [{eventually: {prints: recovered}, within: 1s, after: restart}]")
+                .assertSays(exitCode);
+    }
 }
