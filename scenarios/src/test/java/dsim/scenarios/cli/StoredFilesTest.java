@@ -43,6 +43,7 @@ class StoredFilesTest {
     private static final String SIXTH = "0.5.0";
     private static final String SEVENTH = "0.6.0";
     private static final String EIGHTH = "0.7.0";
+    private static final String NINTH = "0.8.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -53,7 +54,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -102,13 +103,27 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "as-planned.rec", "storm"})
+    @ValueSource(strings = {"three", "three/events.jsonl", "as-planned.rec", "storm", "storm-beside-plan"})
     void ofTheEighthReleaseReplayAsIdentical(String name) {
         shell.run("replay", EIGHTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH})
+    @ValueSource(
+            strings = {
+                "three",
+                "three/events.jsonl",
+                "as-planned.rec",
+                "storm-beside-plan",
+                "new-keys",
+                "berkeley-four-production-lines"
+            })
+    void ofTheNinthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", NINTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -118,7 +133,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
