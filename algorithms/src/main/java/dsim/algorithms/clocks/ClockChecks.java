@@ -44,7 +44,8 @@ final class ClockChecks {
                                     .flatMap(claim -> Optional.ofNullable(
                                                     readings.get(claim.other().host()))
                                             .flatMap(other -> excess(own, other, claim, maxDriftPpm / 1e6)))
-                                    .map(excess -> event.node().host() + " is " + excess);
+                                    .map(excess ->
+                                            "the clock of " + event.node().host() + " is " + excess);
                         },
                         () -> claiming.isEmpty()
                                 ? "no clock was corrected"
@@ -66,7 +67,8 @@ final class ClockChecks {
         double drift = maxDrift * (own.timeNanos() - other.timeNanos());
         return apart <= claim.bound().toNanos() + drift + ROUNDING_NANOS
                 ? Optional.empty()
-                : Optional.of(ClockNarration.seconds(Duration.ofNanos(apart)) + " s from "
-                        + claim.other().host() + " and claims at most " + ClockNarration.seconds(claim.bound()) + " s");
+                : Optional.of(ClockNarration.seconds(Duration.ofNanos(apart)) + " s away from the clock of "
+                        + claim.other().host() + ", but it claims an error of at most "
+                        + ClockNarration.seconds(claim.bound()) + " s");
     }
 }

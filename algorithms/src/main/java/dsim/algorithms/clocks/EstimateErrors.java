@@ -119,8 +119,9 @@ public final class EstimateErrors implements Condition {
         long allowed = estimated.bound().toNanos() + (long) StrictMath.ceil(maxDrift * underWayNanos) + 1;
         if (error > allowed && outside.isEmpty()) {
             node = event.node();
-            outside = Optional.of(node.host() + " is wrong by " + ClockNarration.seconds(Duration.ofNanos(error))
-                    + " s and claims at most " + ClockNarration.seconds(estimated.bound()) + " s");
+            outside = Optional.of("an estimate by " + node.host() + " is wrong by "
+                    + ClockNarration.seconds(Duration.ofNanos(error)) + " s, but it claims an error of at most "
+                    + ClockNarration.seconds(estimated.bound()) + " s");
         }
     }
 

@@ -51,6 +51,7 @@ final class Masters implements RoleTracker, Condition {
     public String explanation() {
         return masters.isEmpty()
                 ? "no node is master"
-                : masters.stream().map(Address::host).collect(Collectors.joining(" and ")) + " polls";
+                : masters.stream().map(Address::host).collect(Collectors.joining(" and "))
+                        + (holds() ? " polls" : " are masters at the same time");
     }
 }

@@ -99,8 +99,8 @@ public final class AtMostOneLeader implements Condition {
                 ? "a node took the lead " + Numbers.counted(leadership.takeovers(), "time")
                         + "; two leaders for at most " + seconds(longestNanos) + " s; " + seconds(handoverNanos)
                         + " s are allowed for a handover"
-                : leadership.name(leaders.get(0)) + " and " + leadership.name(leaders.get(1)) + " both lead since "
-                        + seconds(overlapSinceNanos) + " s; " + seconds(handoverNanos)
+                : leadership.name(leaders.get(0)) + " and " + leadership.name(leaders.get(1)) + " have both led since "
+                        + seconds(overlapSinceNanos) + " s, but only " + seconds(handoverNanos)
                         + " s are allowed for a handover";
     }
 

@@ -63,7 +63,8 @@ final class RaftChecks {
                             conflict.add(first);
                             conflict.add(event.copy());
                             return Optional.of(event.node().host() + " committed '" + entry.command() + "' as entry "
-                                    + entry.index() + ", which was '" + ((Committed) first.subject()).command() + "'");
+                                    + entry.index() + ", but " + first.node().host() + " had committed '"
+                                    + ((Committed) first.subject()).command() + "'");
                         },
                         () -> compared.isEmpty()
                                 ? "no two nodes committed an entry, so there were no logs to compare"

@@ -7,6 +7,7 @@ import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,21 +15,21 @@ import java.util.Set;
 final class Answers implements Condition {
 
     private final Set<Address> asked = new HashSet<>();
-    private final Set<Address> answered = new HashSet<>();
+    private final Set<Address> waiting = new LinkedHashSet<>();
 
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof Asked) {
             asked.add(event.node());
-            answered.remove(event.node()); // a restarted client asks again
+            waiting.add(event.node()); // a restarted client asks again
         } else if (event.subject() instanceof Answered) {
-            answered.add(event.node());
+            waiting.remove(event.node());
         }
     }
 
     @Override
     public boolean holds() {
-        return !asked.isEmpty() && answered.size() == asked.size();
+        return !asked.isEmpty() && waiting.isEmpty();
     }
 
     @Override
@@ -38,6 +39,7 @@ final class Answers implements Condition {
 
     @Override
     public String explanation() {
-        return answered.size() + " of " + asked.size() + " clients have an answer";
+        return asked.size() - waiting.size() + " of " + asked.size() + " clients have an answer"
+                + (waiting.isEmpty() ? "" : ", but " + waiting.iterator().next().host() + " does not");
     }
 }

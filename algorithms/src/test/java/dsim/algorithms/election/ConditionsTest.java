@@ -102,7 +102,7 @@ class ConditionsTest {
 
             assertFalse(condition.holds());
             assertEquals(
-                    "p1 (1) and p2 (2) both lead since 2.000 s; 1.000 s are allowed for a handover",
+                    "p1 (1) and p2 (2) have both led since 2.000 s, but only 1.000 s are allowed for a handover",
                     condition.explanation());
             assertEquals(p(2), condition.node());
         }

@@ -203,7 +203,9 @@ public final class BlockSpread implements TraceSink {
     public String tipText() {
         return !hasAccepted()
                 ? "no node has accepted a block"
-                : Numbers.counted(tips.size(), "linked node") + " with " + tipCount()
-                        + (tipCount() == 1 ? " tip" : " different tips");
+                : Numbers.counted(tips.size(), "linked node")
+                        + (tipCount() <= 1
+                                ? " with " + Numbers.counted(tipCount(), "tip")
+                                : " end their best chains with " + tipCount() + " different blocks");
     }
 }

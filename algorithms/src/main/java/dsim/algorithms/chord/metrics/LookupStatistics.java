@@ -38,9 +38,10 @@ public final class LookupStatistics implements Condition {
             } else {
                 failures++;
                 if (firstWrong.isEmpty()) {
-                    firstWrong = lookup.self() + " found "
-                            + lookup.owner().map(Peer::toString).orElse("no owner") + ", not "
-                            + right.map(Peer::toString).orElse("none");
+                    firstWrong = "a lookup by " + RingCheck.name(lookup.self()) + " found "
+                            + lookup.owner().map(RingCheck::name).orElse("no owner") + ", but "
+                            + right.map(owner -> "the key belongs to " + RingCheck.name(owner))
+                                    .orElse("the ring has no member");
                 }
             }
         }

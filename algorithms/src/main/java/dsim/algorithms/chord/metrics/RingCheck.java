@@ -119,7 +119,7 @@ public final class RingCheck implements Condition {
         }
         Cycles cycles = Cycles.of(ring);
         return cycles.lost()
-                .map(peer -> peer + " has no live successor among " + members)
+                .map(peer -> name(peer) + " has no live successor among " + members)
                 .orElse(members + " form " + (cycles.count() == 1 ? "one ring" : cycles.count() + " separate rings"));
     }
 
@@ -157,7 +157,7 @@ public final class RingCheck implements Condition {
 
     /** {@code one-ring}: there is one cycle, and every member lies on it or leads to it. */
     public static Optional<String> oneRing(RingView ring) {
-        return oneRing(ring, Peer::toString);
+        return oneRing(ring, RingCheck::name);
     }
 
     static Optional<String> oneRing(RingView ring, Function<Peer, String> name) {
@@ -205,9 +205,9 @@ public final class RingCheck implements Condition {
     /** {@code successors-right}: the first live successor of each member is the next member. */
     public static Optional<String> successorsRight(RingView ring) {
         return withWrongSuccessor(ring)
-                .map(member -> "the successor of " + member.self() + " is "
-                        + ring.next(member).map(next -> next.self().toString()).orElse("none") + ", not "
-                        + rightSuccessor(ring, member).orElseThrow());
+                .map(member -> "the successor of " + name(member.self()) + " is "
+                        + ring.next(member).map(next -> name(next.self())).orElse("none") + ", not "
+                        + name(rightSuccessor(ring, member).orElseThrow()));
     }
 
     /** {@code keys-at-their-owner}: the owner of each entry holds it. */
@@ -216,11 +216,16 @@ public final class RingCheck implements Condition {
             for (BigInteger id : ring.entriesOf(member.self().id())) {
                 Peer owner = ring.owner(id).orElseThrow();
                 if (!ring.entriesOf(owner.id()).contains(id)) {
-                    return Optional.of(
-                            member.self() + " holds " + Peer.text(id) + ", its owner " + owner + " does not");
+                    return Optional.of(name(member.self()) + " holds the key " + Peer.text(id) + ", but its owner "
+                            + name(owner) + " does not");
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Names a member by its node and its identifier, such as {@code n4 (185)}. */
+    static String name(Peer member) {
+        return member.address().host() + " (" + member + ")";
     }
 }

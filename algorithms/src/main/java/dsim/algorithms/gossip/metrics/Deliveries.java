@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
@@ -42,6 +43,9 @@ final class Deliveries implements TraceSink {
 
         /** The number of these that did. */
         long reached;
+
+        /** No peer with a lower number still waits for it. The audience never grows, so a search can continue here. */
+        private int firstWaiting;
 
         private Message(RumourId id, TraceEvent origination, long audience) {
             this.id = id;
@@ -161,6 +165,19 @@ final class Deliveries implements TraceSink {
     /** All messages in the order of their origination. */
     List<Message> messages() {
         return messages;
+    }
+
+    /** The first peer in the audience of a message that has not received it. */
+    Optional<Address> waitingFor(Message message) {
+        int number = Objects.requireNonNull(messageNumbers.get(message.id));
+        for (; message.firstWaiting < members.size(); message.firstWaiting++) {
+            if (members.get(message.firstWaiting)
+                    .filter(member -> number >= member.firstMessage && !member.received.contains(number))
+                    .isPresent()) {
+                return Optional.of(numbers.address(message.firstWaiting));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The number of deliveries that are still missing, over all messages and their audiences. */

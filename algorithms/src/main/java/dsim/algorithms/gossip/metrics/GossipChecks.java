@@ -47,8 +47,12 @@ final class GossipChecks {
                                 : deliveries.messages().stream()
                                         .filter(each -> each.reached < each.audience)
                                         .findFirst()
-                                        .map(each -> each.id + " has reached " + each.reached + " of " + each.audience
-                                                + " peers")
+                                        .map(each -> "the message " + each.id + " has reached " + each.reached + " of "
+                                                + each.audience + " peers"
+                                                + deliveries
+                                                        .waitingFor(each)
+                                                        .map(peer -> ", but not " + peer.host())
+                                                        .orElse(""))
                                         .orElseGet(() -> Numbers.counted(
                                                         deliveries.messages().size(), "message")
                                                 + " reached every peer that had joined"))
@@ -68,7 +72,7 @@ final class GossipChecks {
                         failures -> failures.firstFalseDeath().isEmpty(),
                         failures -> failures.firstFalseDeath()
                                 .map(each -> each.detector().host() + " declared "
-                                        + each.victim().address().host() + " dead, which is up")
+                                        + each.victim().address().host() + " dead, although it was running")
                                 .orElseGet(() -> Numbers.counted(failures.linked(), "peer")
                                         + " had neighbours, and no live one was declared dead"),
                         failures -> failures.firstFalseDeath().map(FalseDeath::detector))

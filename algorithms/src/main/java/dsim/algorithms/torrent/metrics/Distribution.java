@@ -11,7 +11,7 @@ import dsim.algorithms.torrent.server.FileTransfer;
 import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.check.Condition;
 import dsim.network.Bandwidth;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -133,7 +133,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
 
     /** Whether every node that needs the file has received it. */
     public Condition isComplete() {
-        Set<Address> waiting = new HashSet<>();
+        Set<Address> waiting = new LinkedHashSet<>();
         parties.stream().filter(party -> !party.hasFile()).forEach(party -> waiting.addAll(party.nodes()));
         int nodes = waiting.size();
         return Condition.of(
@@ -144,7 +144,10 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
                             }
                         },
                         any -> waiting.isEmpty(),
-                        any -> nodes - waiting.size() + " of " + nodes + " nodes have the file")
+                        any -> nodes - waiting.size() + " of " + nodes + " nodes have the file"
+                                + (waiting.isEmpty()
+                                        ? ""
+                                        : ", but " + waiting.iterator().next().host() + " does not"))
                 .judging("node", () -> nodes)
                 .advising("Add a node that needs the file");
     }

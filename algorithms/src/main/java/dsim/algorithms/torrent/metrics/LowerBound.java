@@ -45,7 +45,7 @@ public final class LowerBound implements Condition {
             node = event.node();
             explanation = String.format(
                     Locale.ROOT,
-                    "%s has the file after %.3f s as number %d; the earliest possible time is %.3f s",
+                    "%s has the file after %.3f s, and the bandwidth allows download number %d to end after %.3f s at the earliest",
                     node.host(),
                     seconds,
                     completed,

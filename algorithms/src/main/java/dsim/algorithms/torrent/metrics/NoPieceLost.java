@@ -87,6 +87,9 @@ public final class NoPieceLost implements Condition {
 
     @Override
     public String explanation() {
+        if (!holds()) {
+            return "the remaining peers have no copy of " + lost + " of the " + copies.length + " pieces";
+        }
         return !hasBegun
                 ? "no peer with the whole file has joined"
                 : (copies.length - lost) + " of " + copies.length + " pieces are stored by a present peer";

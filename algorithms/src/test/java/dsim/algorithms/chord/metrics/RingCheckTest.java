@@ -1,6 +1,7 @@
 package dsim.algorithms.chord.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
@@ -47,5 +48,18 @@ class RingCheckTest {
     void findsARingThatWindsTwice() {
         assertEquals(List.of(true, true, true), judge(10, 20, 30, 40, 50));
         assertEquals(List.of(true, false, false), judge(10, 30, 50, 20, 40));
+    }
+
+    @Test
+    void namesTheNodeOfAMemberThatHasLostTheRing() {
+        RingCheck check = new RingCheck(RingCheck::oneRing);
+        check.on(new TraceEvent()
+                .set(
+                        TraceEvent.Kind.OBSERVATION,
+                        0,
+                        peer(10).address(),
+                        new Linked(peer(10), Optional.empty(), ImmutableList.of(peer(20)))));
+
+        assertTrue(check.explanation().startsWith("n10 (10) "), check.explanation());
     }
 }

@@ -112,12 +112,16 @@ final class LeaderChecks {
 
         @Override
         public String explanation() {
-            return isVacuous()
-                    ? "no node ever led"
-                    : leaders.description()
-                            + leaders.overlapSinceNanos()
-                                    .map(since -> " since " + seconds(since))
-                                    .orElse("") + "; " + seconds(handoverNanos) + " are allowed for a handover";
+            if (isVacuous()) {
+                return "no node ever led";
+            }
+            ImmutableList<Address> claimants = leaders.claimants();
+            String state = leaders.overlapSinceNanos()
+                    .filter(any -> claimants.size() > 1)
+                    .map(since -> claimants.get(0).host() + " and "
+                            + claimants.get(1).host() + " have both led since " + seconds(since))
+                    .orElseGet(leaders::description);
+            return state + (holds() ? "; " : ", but only ") + seconds(handoverNanos) + " are allowed for a handover";
         }
 
         @Override
