@@ -67,7 +67,9 @@ final class MessageText {
                     .replaceAll("[");
             return (step.type() + " " + withoutCommas(fields)).strip();
         }
-        return step.isMessage() && !text.startsWith(step.type()) ? step.type() + " " + text : text;
+        return step.isMessage() && !Ascii.toLowerCase(text).startsWith(Ascii.toLowerCase(step.type()))
+                ? step.type() + " " + text
+                : text;
     }
 
     private String ofProgram(Payload payload) {

@@ -108,8 +108,11 @@ final class OmissionRules {
         }
     }
 
-    /** A step at the time of the failure, if a node has been silent for most of the time since its last change. */
+    /** A step at the time of the failure, if a running node has been silent for most of the time since its last change. */
     private Optional<Step> silence(Address node, long changeNanos) {
+        if (steps.at(node).stream().anyMatch(step -> step.is(Kind.CRASH) && step.end.isEmpty())) {
+            return Optional.empty();
+        }
         long failureNanos = complaint.failure.atNanos();
         return steps.sentBy(node).reverse().stream()
                 .findFirst()

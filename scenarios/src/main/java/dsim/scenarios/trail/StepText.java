@@ -32,6 +32,7 @@ final class StepText {
     private final Complaint complaint;
     private final MessageText texts;
     private final List<String> values;
+    private final List<Step> crashes;
     private final SenderFields senderFields;
     private final Map<Step, String> narration = new HashMap<>();
 
@@ -40,6 +41,7 @@ final class StepText {
         this.complaint = complaint;
         this.texts = texts;
         this.values = values;
+        this.crashes = recorded.stream().filter(step -> step.is(Kind.CRASH)).toList();
         this.senderFields = new SenderFields(recorded, texts);
         run.scenario().algorithms().forEach(algorithm -> narrate(algorithm, recorded));
     }
@@ -147,7 +149,7 @@ final class StepText {
         } else if (message.isLost()) {
             notes.add("lost: "
                     + (Faults.isLostBy(DropReason.DOWN, message)
-                            ? "receiver down"
+                            ? "receiver down" + (crashesUnderWay(message) ? " on arrival" : "")
                             : message.end.orElseThrow().reason()));
         } else if (message.is(Kind.SEND)) {
             notes.add("still on its way");
@@ -158,6 +160,14 @@ final class StepText {
             notes.add(Numbers.grouped(message.repetitions) + " more follow");
         }
         return notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")";
+    }
+
+    /** Whether the receiver of a lost message crashed only after the sending, so that the crash stands in a later row. */
+    private boolean crashesUnderWay(Step lost) {
+        long lossNanos = lost.end.orElseThrow().timeNanos();
+        return crashes.stream()
+                .anyMatch(crash ->
+                        crash.node().equals(lost.receiver()) && lost.isBefore(crash) && crash.atNanos() <= lossNanos);
     }
 
     private String sentence(Step step) {

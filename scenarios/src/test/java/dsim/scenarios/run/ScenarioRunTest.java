@@ -7,14 +7,16 @@ import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.trail.Trail;
 import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScenarioRunTest {
 
-    private static RunResult run(String yaml, dsim.trace.TraceSink... listeners) {
+    private static RunResult run(String yaml, TraceSink... listeners) {
         return ScenarioRun.of(Gremlins.scenario("test", yaml), listeners);
     }
 
@@ -47,6 +49,31 @@ class ScenarioRunTest {
                                 "the actor of g4 threw java.lang.IllegalStateException: no more while it handled"
                                         + " FOR_MISCHIEF, at dsim.scenarios.run.Gremlins\\$Gremlin.onTimer\\(Gremlins.java:\\d+\\)"),
                 verdict.explanation());
+    }
+
+    @Test
+    void endsTheTrailWithTheTimerAtWhichAnActorThrew() {
+        List<Trail.Row> rows = new ArrayList<>();
+        class Listener implements TraceSink, Trail.Listener {
+            @Override
+            public void on(TraceEvent event) {}
+
+            @Override
+            public void onTrail(List<Trail.Row> trail) {
+                rows.addAll(trail);
+            }
+        }
+
+        run(
+                "seed: 7\nstop: {at: 10s}\nnodes: {g: {run: gremlins, count: 4, params: {mischief: throws}}}",
+                new Listener());
+
+        assertEquals(
+                List.of("TIMER g4", "OBSERVATION g4"),
+                rows.subList(rows.size() - 2, rows.size()).stream()
+                        .map(row -> row.events().get(0))
+                        .map(event -> event.kind() + " " + event.node().host())
+                        .toList());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dsim.scenarios.trail;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.model.Scenario;
@@ -23,6 +24,16 @@ class TrailTest {
         nodes: {p: {run: bully, count: 2, params: {bug: no-repeat}}}
         faults: [{lose: p2->p1 ProbeAnswer#2}, {lose: p2->p1 Coordinator#2}, {lose: p2->p1 Coordinator#3, may-be-idle: true}]
         expect: [{finally: leader-agreed}]
+        """;
+
+    private static final String CRASH_IN_HANDSHAKE = """
+        stop: {at: 2s}
+        network: {latency: 100ms}
+        nodes:
+          peer: {run: bitcoin-peer, params: {network: regtest}}
+          c: {run: bitcoin-client, params: {network: regtest, height: 151}}
+        faults: [{at: 450ms, crash: peer}]
+        expect: [{finally: block-fetched}]
         """;
 
     private static final class Rows implements TraceSink, Trail.Listener {
@@ -100,5 +111,43 @@ class TrailTest {
         assertTrue(
                 lines.stream().filter(line -> line.contains("isGranted=true")).count() >= 2, said.out());
         assertTrue(said.out().contains("vote=none"), said.out());
+    }
+
+    private static List<String> wordsOf(String scenario) {
+        Rows listener = new Rows();
+        ScenarioRun.of(Scenario.parse(scenario), listener);
+        return listener.rows.stream().map(Trail.Row::words).toList();
+    }
+
+    @Test
+    void saysThatTheReceiverCrashedWhileAMessageWasOnItsWay() {
+        List<String> rows = wordsOf(CRASH_IN_HANDSHAKE);
+
+        assertTrue(rows.contains("c -> peer: verack (lost: receiver down on arrival)"), rows.toString());
+    }
+
+    @Test
+    void doesNotReportTheSilenceOfACrashedNode() {
+        List<String> trail = trailOf(CRASH_IN_HANDSHAKE);
+
+        assertTrue(trail.stream().anyMatch(event -> event.startsWith("CRASH peer")), trail.toString());
+        assertFalse(trail.contains("OBSERVATION peer Silence"), trail.toString());
+    }
+
+    @Test
+    void beginsWithASentenceThatNamesThePeerThatNeverHeard() {
+        Scenario scenario = Scenario.parse("""
+            stop: {at: 30s}
+            nodes:
+              seed: {run: gossip-seed}
+              peer: {run: gossip-peer, count: 3, start: {at: 1s, every: 1s}, params: {seeds: seed}}
+            faults: [{at: 10s, partition: {blocks: [[seed, peer1, peer2], [peer3]]}}]
+            expect: [{finally: everyone-heard}]
+            """);
+
+        List<String> words =
+                Words.of(ScenarioRun.of(scenario, new Rows()).verdicts().get(0).explanation());
+
+        assertTrue(words.contains("peer3") && !words.contains("peer2"), words.toString());
     }
 }
