@@ -117,6 +117,11 @@ final class StandardClasses {
             return Optional.empty();
         }
         byte[] bytes = packed.value().toByteArray();
+        int foldAt = object.type().name().equals("time")
+                ? 0
+                : 2; // the top bit of the hour or the month marks a repeated hour
+        boolean isFolded = bytes[foldAt] < 0;
+        bytes[foldAt] &= Byte.MAX_VALUE;
         List<String> parts = new ArrayList<>();
         int at = 0;
         for (int width : widths) {
@@ -127,6 +132,9 @@ final class StandardClasses {
             parts.remove(parts.size() - 1); // Python leaves out microseconds and seconds that are zero
         }
         object.arguments().stream().skip(1).forEach(zone -> parts.add("tzinfo=" + PythonText.repr(zone)));
+        if (isFolded) {
+            parts.add("fold=1");
+        }
         return Optional.of(call(fullName(object.type()), parts));
     }
 

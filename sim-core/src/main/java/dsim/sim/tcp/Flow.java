@@ -398,9 +398,9 @@ public final class Flow {
         return onRoom != null && unsent.nextEnd() > receivable;
     }
 
-    /** The end of the next segment if the receiver has no room for that segment, or else 0. */
+    /** The first byte for which the receiver has no room, if that holds up the next segment, or else 0. Later writes do not change it. */
     public long blockedAtByte() {
-        return !unsent.isEmpty() && unsent.nextEnd() > receivable ? unsent.nextEnd() : 0;
+        return !unsent.isEmpty() && unsent.nextEnd() > receivable ? receivable + 1 : 0;
     }
 
     /** Whether all that was written can arrive although the receiver reads nothing more. */

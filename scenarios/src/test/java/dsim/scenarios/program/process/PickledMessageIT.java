@@ -41,6 +41,8 @@ class PickledMessageIT {
     ]:
         for protocol in range(2, 6):
             print(pickle.dumps(value, protocol).hex(), repr(value))
+    for value in datetime(2020, 11, 1, 1, 30, fold=1), time(1, 30, fold=1):
+        print(pickle.dumps(value, 4).hex(), repr(value))
     for protocol in 0, 1:
         print(pickle.dumps(Vote(2, {1}), protocol).hex(), Vote(2, {1}))
     print(pickle.dumps({8, 1, 16}).hex(), "{1, 8, 16}")

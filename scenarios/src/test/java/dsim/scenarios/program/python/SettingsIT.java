@@ -83,6 +83,32 @@ class SettingsIT {
         assertThat(ran.seconds().get(0)).isCloseTo(seconds, within(0.2));
     }
 
+    /** On Linux, the third small write fails. */
+    @Test
+    void smallWritesDoNotRestartTheUserTimeout() throws IOException {
+        ProgramLab.Ran ran =
+                lab.with("p.py", """
+                import sys, time
+                from socket import *
+                peer = socket()
+                if sys.argv[1:]:
+                    peer.setsockopt(SOL_SOCKET, SO_RCVBUF, 4096)
+                    peer.bind(("", 7000))
+                    peer.listen()
+                    connection = peer.accept()
+                    time.sleep(99)
+                peer.setsockopt(IPPROTO_TCP, TCP_USER_TIMEOUT, 2000)
+                peer.connect(("s", 7000))
+                peer.sendall(bytes(8200))
+                while True:
+                    time.sleep(1)
+                    peer.send(b"heartbeat")
+                """).run("nodes: {s: {python: p.py listen}, c: {python: p.py, start: {at: 1s}}}");
+
+        assertThat(ran.lines()).singleElement().asString().startsWith("TimeoutError");
+        assertThat(ran.seconds().get(0)).isCloseTo(4, within(0.2));
+    }
+
     /** With these options, grpcio 1.71 ends the call after 3.6 s if its peer falls silent. */
     @ParameterizedTest
     @CsvSource({"'pause: s', UNAVAILABLE, 4.5", "'pause: c', ended, 4.5", "'for: 2s, pause: s', ended, 21"})
