@@ -1,8 +1,10 @@
 package dsim.scenarios.cli;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.document.Answer;
 import dsim.document.Command;
+import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.random.Seed;
@@ -106,6 +108,7 @@ final class StudentPages {
         // The assumptions are those of dsim's actors, not of the student's programs.
         sections.removeIf(
                 section -> List.of("test", "assumptions").contains(section.key()) || section instanceof Answer);
+        sections.add(0, new Paragraphs("", "", ImmutableList.of(FailureReport.sentence(failing.failure()))));
         DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
                 .filter(SpaceTime.class::isInstance)
                 .forEach(sections::add);

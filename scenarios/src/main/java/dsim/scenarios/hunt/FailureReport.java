@@ -1,5 +1,6 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Answer;
 import dsim.document.Facts;
@@ -19,6 +20,8 @@ import java.util.function.Predicate;
 
 /** The part of a report that shows a failing scenario. */
 public final class FailureReport {
+
+    private static final int EXPLANATION_MAX = 440;
 
     private FailureReport() {}
 
@@ -49,9 +52,10 @@ public final class FailureReport {
                 draft.text().lines().collect(ImmutableList.toImmutableList()));
     }
 
-    private static String sentence(Failure failure) {
+    /** The failure in one sentence, which is short enough for a screen. */
+    public static String sentence(Failure failure) {
         return "The check '" + failure.check() + "' fails at " + RunReport.time(failure.atNanos()) + ": "
-                + failure.explanation() + ".";
+                + Ascii.truncate(failure.explanation(), EXPLANATION_MAX, "...") + ".";
     }
 
     /**
