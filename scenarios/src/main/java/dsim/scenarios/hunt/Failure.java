@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
-import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.Checker;
@@ -57,8 +56,7 @@ public record Failure(String check, String subject, String role, long atNanos, S
         }
         boolean quotesLines = verdict.isVerbatim() && !isChecker(verdict.name(), result);
         String node = verdict.node().equals(TraceEvent.noNode())
-                ? (quotesLines || isDeadline(verdict.name(), result) ? "" : verdict.explanation())
-                        .replaceAll("\\S*\\d\\S*", "#")
+                ? (quotesLines ? "" : verdict.explanation()).replaceAll("\\S*\\d\\S*", "#")
                 : verdict.node().host();
         return node
                 + result.thrown()
@@ -69,13 +67,6 @@ public record Failure(String check, String subject, String role, long atNanos, S
     /** Whether a checker of the user has found this failure in a run. */
     boolean isOfChecker(RunResult result) {
         return isChecker(check, result);
-    }
-
-    /** The explanation of a missed deadline also tells its history, which shrinking changes. */
-    private static boolean isDeadline(String check, RunResult result) {
-        return result.scenario().claims().stream()
-                .anyMatch(claim -> claim instanceof ExpectationSpec.Eventually
-                        && ExpectationText.of(claim).equals(check));
     }
 
     private static boolean isChecker(String check, RunResult result) {
