@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a storm says about programs, whose promises dsim cannot know. */
+/** The verdicts of storms on programs, whose promises dsim cannot know. */
 @Tag("proof")
 class StormOfProgramsIT {
 

@@ -38,7 +38,7 @@ final class CaseTables {
         }
     }
 
-    /** What the sizes of the cases count. */
+    /** The way in which a table counts the nodes of a case. */
     enum Counting {
         ALL_NODES("n", "number of nodes n", " A crashed leader is one of the n nodes."),
         LIVE_NODES("m", "number of live nodes m", "");

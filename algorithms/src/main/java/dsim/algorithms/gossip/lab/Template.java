@@ -101,7 +101,7 @@ final class Template {
         return pattern.matcher(whole).results().map(this::values).collect(ImmutableList.toImmutableList());
     }
 
-    /** What remains of a text without the places that have this form. */
+    /** Returns the string with a space in place of each match of this template. */
     String without(String whole) {
         return pattern.matcher(whole).replaceAll(" ");
     }

@@ -71,7 +71,7 @@ class VerdictTableTest {
         }
     }
 
-    /** What a node does in one of eight rounds. A bug shows only in the last round of one node. */
+    /** The steps of a node in one of eight rounds. A bug shows only in the last round of one node. */
     private record Round(Column column, boolean isWrong, int node, int number) {
 
         String steps(Row row) {
