@@ -1,3 +1,5 @@
+# A known limit: the client tries each peer only once.
+# To stay within it, explore with: --faults late,loss,pause
 stop: {at: 60s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..1s, to: 1s}

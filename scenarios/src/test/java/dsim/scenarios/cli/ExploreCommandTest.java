@@ -90,10 +90,10 @@ class ExploreCommandTest {
                 .assertSays(0, "PASS");
     }
 
-    /** The options that the manual's table gives for a scenario; none if it has no row. */
+    /** The options that a scenario's comment gives; none if it has no such comment. */
     private static String documentedOptions(String name) throws IOException {
-        return Pattern.compile("(?m)^\\| `" + name + "` \\|[^|]*\\| `([^|]*)` \\|$")
-                .matcher(Files.readString(SHIPPED.resolveSibling("explore.md")))
+        return Pattern.compile("(?m)^# .*explore with: (.*)$")
+                .matcher(Files.readString(SHIPPED.resolve(name + ".yaml")))
                 .results()
                 .map(row -> row.group(1))
                 .findFirst()
