@@ -30,10 +30,15 @@ public record Correction(String owner, Revision revision) {
     private static final Revision JAVA_HASHES =
             new Revision(8, "objects of Java programs may have other identity hashes", ImmutableSet.of());
 
-    /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final Revision QUIET_CALM =
             new Revision(11, "a calm without events is judged too", ImmutableSet.of("eventually"));
 
+    private static final Revision LAGGING_FOLLOWERS = new Revision(
+            12,
+            "a follower that lags behind does not give its leader's id to another node",
+            ImmutableSet.of("leader-agreed"));
+
+    /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
                     2,
@@ -62,7 +67,8 @@ public record Correction(String owner, Revision revision) {
                     10,
                     "checks use evidence that they used to drop, and more histories are decided",
                     ImmutableSet.of("linearizable", "exactly-once", "same-order", "same-state", "agreement", "unique")),
-            QUIET_CALM);
+            QUIET_CALM,
+            LAGGING_FOLLOWERS);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -82,6 +88,7 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(TCP_TIMEOUT) || hadOtherTimeout(scenario))
                 .filter(each -> !each.revision.equals(JAVA_HASHES) || hasJava(scenario))
                 .filter(each -> !each.revision.equals(QUIET_CALM) || mayHaveQuietCalm(scenario))
+                .filter(each -> !each.revision.equals(LAGGING_FOLLOWERS) || scenario.hasPrograms())
                 .collect(ImmutableList.toImmutableList());
     }
 

@@ -16,13 +16,16 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,12 +49,15 @@ final class Leaders implements RoleTracker {
     /** The node that led when it went down, for each follower that has said no more than {@code other} since. */
     private final Map<Address, Address> lostLeaders = new HashMap<>();
 
-    /** The names by which followers knew a leader without an identity when it went down. */
-    private final Map<String, Address> formerNames = new HashMap<>();
+    /**
+     * The names that followers used when a leader without an identity went down, each with the nodes that it may stand for. Followers
+     * can lag behind, so a name may stand for any node that had led by then, except for the nodes that followed that name themselves.
+     */
+    private final SetMultimap<String, Address> formerNames = LinkedHashMultimap.create();
 
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
-    private final Set<Address> haveLed = new HashSet<>();
+    private final Set<Address> haveLed = new LinkedHashSet<>();
 
     /** Whether no live node led when a node last went down or was paused. */
     private boolean wasLeftWithoutLeader;
@@ -100,16 +106,17 @@ final class Leaders implements RoleTracker {
     }
 
     private void update(Address node, long nowNanos) {
-        String leader = accepted.get(node);
-        if (leader != null
-                && !paused.contains(node)
-                && isSelf(leader, node)
-                && (seesResignations || !terms.isSuperseded(node))) {
+        if (claimsToLead(node) && !paused.contains(node)) {
             leadingSinceNanos.putIfAbsent(node, nowNanos);
             haveLed.add(node);
         } else {
             leadingSinceNanos.remove(node);
         }
+    }
+
+    private boolean claimsToLead(Address node) {
+        String leader = accepted.get(node);
+        return leader != null && isSelf(leader, node) && (seesResignations || !terms.isSuperseded(node));
     }
 
     private boolean isLive(Address node) {
@@ -121,9 +128,12 @@ final class Leaders implements RoleTracker {
         return wasLeftWithoutLeader && !leadingSinceNanos.isEmpty() && haveLed.size() > 1;
     }
 
-    /** Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. */
+    /**
+     * Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. A paused
+     * leader counts here, because the followers may mean that node.
+     */
     private void onDown(Address node) {
-        if (!claimants().equals(ImmutableList.of(node))) {
+        if (!claimants().equals(ImmutableList.of(node)) || paused.stream().anyMatch(this::claimsToLead)) {
             return;
         }
         Set<String> names = new HashSet<>();
@@ -135,7 +145,12 @@ final class Leaders implements RoleTracker {
             }
         });
         if (names.size() == 1 && !ids.containsKey(node)) {
-            formerNames.putIfAbsent(Iterables.getOnlyElement(names), node);
+            String name = Iterables.getOnlyElement(names);
+            Set<Address> owners = formerNames.get(name);
+            if (owners.isEmpty()) {
+                owners.addAll(haveLed);
+            }
+            owners.removeIf(each -> !each.equals(node) && name.equals(accepted.get(each)));
         }
     }
 
@@ -216,7 +231,9 @@ final class Leaders implements RoleTracker {
         return Stream.concat(ids.keySet().stream(), accepted.keySet().stream())
                 .filter(node -> names(id, node))
                 .findFirst()
-                .or(() -> Optional.ofNullable(formerNames.get(id)));
+                .or(() -> Optional.of(formerNames.get(id))
+                        .filter(owners -> owners.size() == 1)
+                        .map(Iterables::getOnlyElement));
     }
 
     /** Since when two nodes lead. */
@@ -248,17 +265,20 @@ final class Leaders implements RoleTracker {
         for (Map.Entry<Address, String> follower : accepted.entrySet()) {
             Address node = follower.getKey();
             String id = follower.getValue();
-            Address former = id.equals(WatchRule.OTHER) ? lostLeaders.get(node) : formerNames.get(id);
-            if (former != null
+            Collection<Address> former = id.equals(WatchRule.OTHER)
+                    ? Stream.ofNullable(lostLeaders.get(node)).toList()
+                    : formerNames.get(id);
+            if (!former.isEmpty()
                     && !paused.contains(node)
-                    && leader.filter(now -> !now.equals(former) && !names(id, now))
+                    && leader.filter(now -> !former.contains(now) && !names(id, now))
                             .isPresent()) {
+                String hosts = former.stream().map(Address::host).collect(Collectors.joining(" or "));
                 return Optional.of(new Objection(
                         node,
                         node.host()
                                 + (id.equals(WatchRule.OTHER)
-                                        ? " has named no leader since " + former.host() + " went down"
-                                        : " follows " + id + ", which was " + former.host())
+                                        ? " has named no leader since " + hosts + " went down"
+                                        : " follows " + id + ", which was " + hosts)
                                 + ", but " + description()));
             }
         }
