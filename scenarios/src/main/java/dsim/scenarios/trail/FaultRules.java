@@ -12,6 +12,7 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -52,8 +53,8 @@ final class FaultRules {
         Set<Address> nodes = Ranking.nodesIn(core);
         Stream<Step> latestFirst = Lists.reverse(promotions).stream()
                 .filter(each -> complaint.facts.isEmpty() || nodes.contains(each.node()))
-                .limit(2)
-                .map(this::stepOf);
+                .flatMap(each -> stepOf(each).stream())
+                .limit(2);
         List<Step> takeovers = latestFirst
                 .filter(step -> complaint.facts.stream().noneMatch(step::coincidesWith))
                 .toList();
@@ -68,13 +69,22 @@ final class FaultRules {
                         Stream.concat(steps.causes(vote).limit(1), Stream.of(vote))));
     }
 
-    private Step stepOf(FailedRun.Promotion promotion) {
-        return steps.at(promotion.node()).reverse().stream()
+    /** The step in which a node took a role. There is none if the node only got its role back at the end of a pause. */
+    private Optional<Step> stepOf(FailedRun.Promotion promotion) {
+        List<Step> ofNode = steps.at(promotion.node()).reverse();
+        Optional<Step> report = ofNode.stream()
                 .filter(step -> step.atNanos() == promotion.atNanos() && Complaint.isReport(step))
-                .findFirst()
-                .orElseGet(() -> new Step(
-                        new TraceEvent().set(Kind.OBSERVATION, promotion.atNanos(), promotion.node(), promotion),
-                        Long.MAX_VALUE));
+                .findFirst();
+        boolean resumes = ofNode.stream()
+                .filter(step -> step.is(Kind.PAUSE))
+                .flatMap(pause -> pause.end.stream())
+                .anyMatch(end -> end.timeNanos() == promotion.atNanos());
+        if (report.isPresent() || resumes) {
+            return report;
+        }
+        return Optional.of(new Step(
+                new TraceEvent().set(Kind.OBSERVATION, promotion.atNanos(), promotion.node(), promotion),
+                Long.MAX_VALUE));
     }
 
     /** Proposes the crashes and pauses of the trail's nodes, and the faults that have disturbed its messages. */

@@ -70,6 +70,19 @@ class TrailTest {
     }
 
     @Test
+    void doesNotShowTheEndOfALeadersPauseAsAnElection() {
+        List<String> trail = trailOf("""
+            stop: {at: 9s}
+            nodes: {p: {run: bully, count: 2, params: {probe-every: never}}}
+            faults: [{at: 3s, for: 1s, pause: p2, may-be-idle: true}, {at: 6s, crash: p2}]
+            expect: [{finally: leader-agreed}]
+            """);
+
+        assertTrue(trail.contains("OBSERVATION p2 BecameLeader"), trail.toString());
+        assertFalse(trail.contains("OBSERVATION p2 Promotion"), trail.toString());
+    }
+
+    @Test
     void isTheSameHoweverLongTheRunGoesOnAfterTheFailure() {
         String scenario = """
             stop: {at: %s}
