@@ -280,6 +280,13 @@ class AnswerTest {
     }
 
     @Test
+    void saysIfOnlyASmallerOverlayPassesForAPowerLaw() {
+        Shell.in(directory)
+                .run("measure", "alpha", "--rules", "preferential", "--attractiveness=-1", "--sizes", "30,500")
+                .assertSays(ExitCode.OK, "for 30 peers", "With 500 peers, the test rejects");
+    }
+
+    @Test
     void explainsEachRuleAndBothFits() {
         for (String word :
                 List.of("top-half", "top-half-exclusive", "uniform", "preferential", "capped-random", "everybody")) {

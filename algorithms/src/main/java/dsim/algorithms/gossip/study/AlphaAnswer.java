@@ -25,7 +25,8 @@ final class AlphaAnswer {
     private AlphaAnswer() {}
 
     static Answer of(AlphaReport report) {
-        List<String> found = Lists.transform(report.powerLaws(), AlphaAnswer::powerLaw);
+        List<String> found =
+                Lists.transform(report.powerLaws(), fit -> powerLaw(fit) + rejection(report.largest(fit.theory())));
         Table table = Table.of(
                         "",
                         "α by the discrete fit, with its 95 % interval and p-value",
@@ -81,11 +82,17 @@ final class AlphaAnswer {
                 + ").";
     }
 
+    /** A further sentence if the test rejects the largest overlay of a rule, so that a smaller one does not stand for all sizes. */
+    private static String rejection(DegreeFit largest) {
+        return isRejected(largest) ? " With " + Numbers.grouped(largest.n()) + " peers, the test rejects it." : "";
+    }
+
+    private static boolean isRejected(DegreeFit fit) {
+        return fit.study().filter(study -> study.finding() == Finding.REJECTED).isPresent();
+    }
+
     private static boolean isInTheoryOnly(DegreeFit fit) {
-        return fit.theory().exponent().isPresent()
-                && fit.study()
-                        .filter(study -> study.finding() == Finding.REJECTED)
-                        .isPresent();
+        return fit.theory().exponent().isPresent() && isRejected(fit);
     }
 
     /** Why the test rejects rules for which theory has a power law, and how close they are to their exact distribution. */
