@@ -349,7 +349,7 @@ public final class Eventually implements Expectation {
                 ? untested(endNanos, "the run ended before the faults were over")
                         .advising(runUntilDeadlineOf(fromNanos))
                 : untested(endNanos, "there was no " + after.word())
-                        .advising("Add a fault that causes one, or change 'after'");
+                        .advising("Make sure that a fault causes one, or change 'after'");
     }
 
     private Verdict untested(long endNanos, String reason) {

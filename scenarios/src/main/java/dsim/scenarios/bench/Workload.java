@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import java.util.function.BiFunction;
 
-/** The workloads of the benchmark. For sources and published results see {@code docs/performance.md} of this module. */
+/** The workloads of the benchmark. For the results, see {@code docs/performance.md} of this module. */
 public enum Workload {
 
     /** N pending events; each removed event schedules a new one after an exponential time. */

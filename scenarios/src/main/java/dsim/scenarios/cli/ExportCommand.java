@@ -93,7 +93,11 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
     private Optional<Path> out = Optional.empty();
 
-    @Option(names = "--from", paramLabel = "TIME", description = "Omits earlier events, such as those before 5s.")
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            description =
+                    "Omits earlier events, such as those before 5s. A message counts at the time when it was sent.")
     private Optional<String> from = Optional.empty();
 
     @Option(names = "--to", paramLabel = "TIME", description = "Omits later events, such as those after 5.5s.")

@@ -33,7 +33,7 @@ final class ProgramChecks {
     private static final Parameter<Optional<LinePattern>> NEVER = Parameter.of(
             "never-prints",
             ValueTypes.maybe(WatchFormat.PATTERN),
-            "text or regular expression that no program has printed");
+            "text or regular expression that no program has printed, as in expect: [{always: {never-prints: ERROR}}]");
     private static final Parameter<Optional<ImmutableList<Address>>> NODE =
             Parameter.of("node", ValueTypes.maybe(TargetType.NODES), "the nodes whose lines count (default: all)");
 
@@ -43,10 +43,8 @@ final class ProgramChecks {
             "times",
             ValueTypes.maybe(ValueTypes.count(1, Integer.MAX_VALUE)),
             "how many lines have to match at least (default: 1)");
-    private static final Parameter<Optional<String>> CHECKER = Parameter.of(
-            ProgramPaths.CHECKER,
-            ValueTypes.maybe(ValueTypes.TEXT),
-            "a Python file with a function check(run); its path is relative to the scenario file");
+    private static final Parameter<Optional<String>> CHECKER =
+            Parameter.of(ProgramPaths.CHECKER, ValueTypes.maybe(ValueTypes.TEXT), Checker.DOC);
     private static final Parameter<Optional<Tree>> CELLS = Parameter.of(
             ProgramPaths.CELLS,
             ValueTypes.maybe(new OpenType("object")),

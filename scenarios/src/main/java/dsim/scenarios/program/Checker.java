@@ -25,7 +25,8 @@ import java.util.function.BiFunction;
 public record Checker<C>(String folder, String file, ImmutableMap<String, String> cells)
         implements BiFunction<Deployment<C>, SharedAggregates, Condition>, Gap.Reader {
 
-    public static final String DOC = "the function check(run) of a Python file returns";
+    public static final String DOC =
+            "the function check(run) of a Python file returns; the path is relative to the scenario file";
 
     /** A line that a program has printed or logged. */
     public record Line(long atNanos, String node, String text) {}

@@ -129,7 +129,7 @@ public record WatchRule(
         checkOperation(values);
         checkArgument(
                 !values.containsKey(Key.TERM) || new Template(SELF).equals(values.get(Key.LEADER)),
-                "'term' belongs to a rule with 'leader: self'");
+                "'term' belongs to a rule with 'leader: self'; leave it out of the rules for followers");
         checkArgument(
                 content.isEmpty() || source != Source.LINE, "'content' belongs to a rule with 'sends' or 'receives'");
         LinePattern grouped = content.orElse(pattern);

@@ -69,6 +69,7 @@ public record StoredJournal(Origin origin, List<Map<?, ?>> runs) {
         }
     }
 
+    /** The checksum of a line is the CRC-32 of its JSON object, in eight hexadecimal digits. */
     private static String sum(String text) {
         CRC32 sum = new CRC32();
         sum.update(text.getBytes(StandardCharsets.UTF_8));
