@@ -1,5 +1,5 @@
 # A known limit: slaves connect only once, and apply an outdated time.
-# To stay within it, explore with: --faults late
+# To avoid the faults that show this limit, explore with: --faults late
 stop: {at: 60s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..2s, to: 6s}

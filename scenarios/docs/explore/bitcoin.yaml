@@ -1,5 +1,5 @@
 # A known limit: the client tries each peer only once.
-# To stay within it, explore with: --faults late,loss,pause
+# To avoid the faults that show this limit, explore with: --faults late,loss,pause
 stop: {at: 60s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..1s, to: 1s}

@@ -1,5 +1,5 @@
 # A known limit: a client gives up an unanswered request.
-# To stay within it, explore with: --faults late,pause
+# To avoid the faults that show this limit, explore with: --faults late,pause
 stop: {at: 15s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..500ms, to: 500ms}

@@ -1,5 +1,5 @@
 # A known limit: an entry is lost if both nodes that hold it crash.
-# To stay within it, explore with: --faults late,loss,pause
+# To avoid the faults that show this limit, explore with: --faults late,loss,pause
 stop: {at: 15s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..500ms, to: 500ms}

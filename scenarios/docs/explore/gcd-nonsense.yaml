@@ -1,5 +1,5 @@
 # A known limit: a restarted Group Coordinator Daemon forgets its members.
-# To stay within it, explore with: --set chaos.nodes=p
+# To avoid the faults that show this limit, explore with: --set chaos.nodes=p
 stop: {at: 12s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..500ms, to: 500ms}

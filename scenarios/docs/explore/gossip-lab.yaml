@@ -1,5 +1,5 @@
 # A known limit: a restarted seed node forgets its peers.
-# To stay within it, explore with: --set chaos.nodes=peer
+# To avoid the faults that show this limit, explore with: --set chaos.nodes=peer
 stop: {at: 30s}
 network: {latency: 5ms..20ms}
 chaos: {kinds: [crash, pause, loss], for: 100ms..1s, to: 1s}
