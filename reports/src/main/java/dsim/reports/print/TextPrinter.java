@@ -24,6 +24,7 @@ import java.util.List;
 public final class TextPrinter {
 
     private static final String INDENT = "  ";
+    private static final String MORE = "--details, --html FILE";
     private static final int LABEL_MIN = 12;
     private static final int LABEL_MAX = 34;
     private static final int ROWS_MAX = 60;
@@ -55,12 +56,12 @@ public final class TextPrinter {
         }
         List<Section> sections = new ArrayList<>(document.sections());
         sections.add(new Paragraphs("", "", Answer.in(document.sections()).sentences()));
-        return new TextPrinter(style, false).document(document, sections);
+        return new TextPrinter(style, false).document(document, sections, List.of());
     }
 
     /**
      * The short answer. If it shows the trail of a failure and is too long, it first loses the evidence after the trail, then its later
-     * warnings, and then its later sentences.
+     * warnings, and then its later sentences. Its last line then says that a part is missing.
      */
     private static String brief(Document document, TextStyle style) {
         Answer answer = Answer.in(document.sections());
@@ -70,6 +71,7 @@ public final class TextPrinter {
                 .toList());
         List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer));
         int trail = Iterables.indexOf(evidence, Headline::isTrail);
+        String more = MORE;
         while (true) {
             String text = new TextPrinter(style, true)
                     .document(
@@ -77,7 +79,8 @@ public final class TextPrinter {
                             Iterables.concat(
                                     evidence,
                                     warnings,
-                                    List.of(new Paragraphs("", "", ImmutableList.copyOf(sentences)))));
+                                    List.of(new Paragraphs("", "", ImmutableList.copyOf(sentences)))),
+                            List.of(more));
             if (trail < 0 || text.lines().count() <= FAILURE_LINES_MAX) {
                 return text;
             } else if (evidence.size() > trail + 1) {
@@ -92,6 +95,7 @@ public final class TextPrinter {
             } else {
                 return text;
             }
+            more = MORE + " (a part of this answer did not fit here)";
         }
     }
 
@@ -105,7 +109,7 @@ public final class TextPrinter {
                         warnings.paragraphs().subList(0, kept));
     }
 
-    private String document(Document document, Iterable<Section> sections) {
+    private String document(Document document, Iterable<Section> sections, List<String> more) {
         PlainText.folded(document.title(), 2 * INDENT.length(), style.width()).forEach(text::line);
         if (isBrief) {
             Headline.question(document)
@@ -113,7 +117,7 @@ public final class TextPrinter {
                             PlainText.wrapped(question, style.width()).forEach(text::line));
         }
         sections.forEach(this::section);
-        return text.gap() + ending(document);
+        return text.gap() + ending(document, more);
     }
 
     /** The sentences that the evidence has not shown already. See {@link Answer#leadingWith}. */
@@ -127,8 +131,8 @@ public final class TextPrinter {
         return ImmutableList.copyOf(sentences);
     }
 
-    /** The verdict and the commands. */
-    private String ending(Document document) {
+    /** The verdict, the commands, and the lines that say how to see more. */
+    private String ending(Document document, List<String> more) {
         String verdict = document.status() == Status.NONE ? "" : Ascii.toUpperCase(Headline.verdict(document));
         int margin = Math.max(LABEL_MIN, verdict.length() + 2 * INDENT.length());
         PlainText ending = new PlainText(style.width());
@@ -139,9 +143,7 @@ public final class TextPrinter {
         }
         ending.rows(
                 "next", margin, document.next().stream().map(Command::toString).toList());
-        if (isBrief) {
-            ending.rows("more", margin, List.of("--details, --html FILE"));
-        }
+        ending.rows("more", margin, more);
         return style.hasColour() && !verdict.isEmpty()
                 ? ending.toString().replaceFirst(verdict, coloured(verdict, document.status()))
                 : ending.toString();
