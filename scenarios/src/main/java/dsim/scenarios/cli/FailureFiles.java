@@ -10,7 +10,6 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.LiveReport;
-import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -26,7 +25,6 @@ import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.trace.TraceSink;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -60,9 +58,7 @@ final class FailureFiles {
      * @param draft of a scenario that fails by itself
      */
     Found keep(Console console, Stages stages, String name, ScenarioDraft draft, Failure failure) {
-        Found found = new Found(console, stages, name, draft, failure);
-        found.file.write(draft.text());
-        return found;
+        return new Found(console, stages, name, draft, failure);
     }
 
     /** A failing scenario, whose file has the smallest version so far. */
@@ -71,7 +67,7 @@ final class FailureFiles {
         private final Console console;
         private final Stages stages;
         private final String name;
-        private final ResultFile file;
+        private final SearchFile file;
         private ScenarioDraft draft;
         private Failure failure;
         private Optional<Failing> smallest = Optional.empty();
@@ -83,7 +79,7 @@ final class FailureFiles {
             this.console = console;
             this.stages = stages;
             this.name = name;
-            this.file = ResultFile.at(console, Path.of(name + ".yaml"));
+            this.file = SearchFile.begin(console, name + ".yaml", draft.text());
             this.draft = draft;
             this.failure = failure;
         }
@@ -108,10 +104,10 @@ final class FailureFiles {
             return smallest;
         }
 
-        /** A stage that Ctrl-C has left behind must not change the file after this. */
-        private synchronized Optional<Failing> finish() {
+        /** Makes the file final, so that a stage that Ctrl-C has left behind cannot change it. {@link #shrink} calls this itself. */
+        synchronized void finish() {
             isFinal = true;
-            return smallest;
+            file.finish();
         }
 
         /**
@@ -128,7 +124,8 @@ final class FailureFiles {
                     unlessStalled(() -> Shrinker.shrink(first, interruption, interruption::isWanted, this));
                 }
             });
-            Optional<Failing> best = finish();
+            finish();
+            Optional<Failing> best = smallest();
             ImmutableList.Builder<Command> next = ImmutableList.builder();
             next.add(console.call().with("run", file.toString(), "--narrate"));
             best.flatMap(failing -> Suspect.of(failing.result()))
@@ -185,7 +182,7 @@ final class FailureFiles {
         }
 
         private String write(String path, String content) {
-            ResultFile.at(console, Path.of(path)).write(content);
+            SearchFile.write(console, path, content);
             return path;
         }
 

@@ -11,7 +11,6 @@ import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
-import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.Overrides;
@@ -32,7 +31,6 @@ import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.SwitchScopes;
 import dsim.scenarios.trial.RunExecutor;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,6 +146,9 @@ final class HuntCommand implements Callable<Integer> {
                         () -> Repetition.difference(
                                 seedSearch, repeated.map(Shrinker.Failing::result), interruption, relevant))
                 .flatMap(Function.identity());
+        if (difference.isPresent()) {
+            found.ifPresent(FailureFiles.Found::finish);
+        }
         boolean isClean = failing.isEmpty() && !interruption.isWanted();
         Optional<String> miss = isClean
                 ? stages.call(() -> "checking the window of the faults", () -> FaultWindow.miss(scenario, interruption))
@@ -206,8 +207,7 @@ final class HuntCommand implements Callable<Integer> {
     private FailureFiles.Written writeOpen(ScenarioDraft draft, Scenario open) {
         String file = "hunt-" + open.name() + "-" + open.seed() + "-open.yaml";
         String question = "Why is this run open? Found by hunt in " + open.name() + ".";
-        ResultFile.at(console, Path.of(file))
-                .write(Shrinker.listed(draft, open, question).text());
+        SearchFile.write(console, file, Shrinker.listed(draft, open, question).text());
         return new FailureFiles.Written(
                 ImmutableList.of(), ImmutableList.of(console.call().with("run", file, "--narrate")));
     }
