@@ -83,7 +83,9 @@ final class StrayDatagrams {
                 .map(binding -> binding.host.node.host() + " bound that port only later; start the sender after it")
                 .findFirst()
                 .or(() -> sockets.stream().findFirst().map(StrayDatagrams::otherAddress))
-                .orElse("no node has bound port " + to.port() + " for UDP; compare the ports in the command lines");
+                .orElse("no node has bound port " + to.port()
+                        + " for UDP; compare the ports in the command lines, unless"
+                        + " you or a hunt removed the receiver from the scenario");
     }
 
     private static String otherAddress(Binding binding) {
