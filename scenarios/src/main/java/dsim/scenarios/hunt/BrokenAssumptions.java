@@ -11,7 +11,6 @@ import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.compile.Assumptions;
-import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.schema.Quantity;
@@ -34,9 +33,7 @@ final class BrokenAssumptions {
 
     private BrokenAssumptions(Assumptions assumptions, RunResult result, Failure failure) {
         this.assumptions = assumptions;
-        this.failed = result.scenario().claims().stream()
-                .filter(claim -> ExpectationText.of(claim).equals(failure.check()))
-                .toList();
+        this.failed = failure.claimIn(result).stream().toList();
         this.faults = result.ledger().lines().stream()
                 .filter(fault -> fault.firedAtNanos().orElse(Long.MAX_VALUE) <= failure.atNanos())
                 .sorted(Comparator.comparingLong(BrokenAssumptions::begin))

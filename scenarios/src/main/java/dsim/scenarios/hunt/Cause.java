@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Keeps the cause of a failure while its scenario shrinks. A scenario is calm without its faults, the loss and duplicates of its
@@ -71,14 +70,7 @@ final class Cause {
 
     /** Whether the failed check asks for something that only the scenario's author knows the occasion of, such as a line. */
     private static boolean waits(Shrinker.Failing failing) {
-        ImmutableList<ExpectationSpec> claims = failing.result().scenario().claims();
-        return IntStream.range(0, claims.size())
-                .filter(i -> failing.result()
-                        .verdicts()
-                        .get(i)
-                        .name()
-                        .equals(failing.failure().check()))
-                .mapToObj(claims::get)
+        return failing.failure().claimIn(failing.result()).stream()
                 .anyMatch(claim -> claim instanceof ExpectationSpec.Sometimes
                         || claim instanceof ExpectationSpec.Finally last && waits(last.check())
                         || claim instanceof ExpectationSpec.Eventually eventually && waits(eventually.check()));

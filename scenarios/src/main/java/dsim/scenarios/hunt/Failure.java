@@ -1,9 +1,9 @@
 package dsim.scenarios.hunt;
 
-import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
+import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.Checker;
@@ -16,7 +16,6 @@ import dsim.trace.TraceEvent;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * A failed check of a run. Two runs fail alike if the same check fails on the same subject.
@@ -70,10 +69,18 @@ public record Failure(String check, String subject, String role, long atNanos, S
     }
 
     private static boolean isChecker(String check, RunResult result) {
-        ImmutableList<ExpectationSpec> claims = result.scenario().claims();
-        return IntStream.range(0, claims.size())
-                .anyMatch(i -> result.verdicts().get(i).name().equals(check)
-                        && Checker.of(claims.get(i)).isPresent());
+        return claimNamed(check, result).flatMap(Checker::of).isPresent();
+    }
+
+    /** The failed check as the scenario of a run states it; empty for an implicit check, such as {@code no-actor-throws}. */
+    Optional<ExpectationSpec> claimIn(RunResult result) {
+        return claimNamed(check, result);
+    }
+
+    private static Optional<ExpectationSpec> claimNamed(String check, RunResult result) {
+        return result.scenario().claims().stream()
+                .filter(claim -> ExpectationText.of(claim).equals(check))
+                .findFirst();
     }
 
     private static String role(Address node, long atNanos, RunResult result) {

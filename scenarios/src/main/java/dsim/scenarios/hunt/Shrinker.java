@@ -14,7 +14,6 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.fault.plan.Holds;
 import dsim.random.Seed;
-import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.Triggers;
 import dsim.scenarios.model.Chaos;
@@ -364,10 +363,9 @@ public final class Shrinker {
 
     /** Without its planned event, such a check would demand its line after the random events instead. */
     private boolean awaitsLineAfterPlan(Failing failing) {
-        Scenario scenario = failing.result().scenario();
-        return scenario.claims().stream()
-                .anyMatch(claim -> ExpectationText.of(claim).equals(wanted.check())
-                        && Triggers.awaitsLineAfterPlan(claim, scenario.faults()));
+        return wanted.claimIn(failing.result()).stream()
+                .anyMatch(claim -> Triggers.awaitsLineAfterPlan(
+                        claim, failing.result().scenario().faults()));
     }
 
     private void keep(Failing smaller) {
@@ -391,14 +389,13 @@ public final class Shrinker {
     /** The other checks have no effect on the run. */
     private void keepFailedCheck() {
         ImmutableList<Tree> checks = best.draft().list(EXPECT);
-        for (int i = 0; i < checks.size(); i++) {
-            if (best.result().verdicts().get(i).name().equals(wanted.check())) {
-                fails(best.draft().withList(EXPECT, ImmutableList.of(checks.get(i))));
-                return;
-            }
-        }
-        if (!checks.isEmpty()) { // the failed check is one that every scenario has
-            fails(best.draft().withList(EXPECT, ImmutableList.of()));
+        List<Tree> failed = wanted.claimIn(best.result()).stream()
+                .map(best.result().scenario().claims()::indexOf)
+                .filter(position -> position < checks.size()) // the checks that every scenario has are not written
+                .map(checks::get)
+                .toList();
+        if (!checks.isEmpty()) {
+            fails(best.draft().withList(EXPECT, failed));
         }
     }
 
@@ -445,12 +442,9 @@ public final class Shrinker {
      */
     private boolean mayRemoveParticipants() {
         RunResult result = best.result();
-        List<ExpectationSpec> claims = result.scenario().claims();
         return cause.isKnown()
                 || !result.scenario().hasPrograms()
-                || IntStream.range(0, claims.size())
-                        .filter(i -> result.verdicts().get(i).name().equals(wanted.check()))
-                        .mapToObj(claims::get)
+                || wanted.claimIn(result).stream()
                         .anyMatch(claim ->
                                 claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History);
     }
