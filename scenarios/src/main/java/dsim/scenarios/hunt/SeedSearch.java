@@ -106,29 +106,11 @@ public final class SeedSearch {
                             ImmutableLongArray.copyOf(
                                     Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
                             Evidence.of(result, scenario, endings),
-                            isCut(result) ? warningsOfCutRun(result) : result.warnings(),
+                            result.warnings(),
                             IgnoredSettings.in(result.sections()),
                             result.digest(),
                             aim,
-                            isCut(result) ? result.virtualNanos() : WHOLE));
-        }
-
-        /** The other checks of such a run were not tested only because it was stopped. */
-        private static ImmutableList<String> warningsOfCutRun(RunResult result) {
-            return result.warnings().stream()
-                    .filter(warning -> result.verdicts().stream()
-                            .noneMatch(verdict -> verdict.isVacuous() && warning.contains(verdict.name())))
-                    .collect(ImmutableList.toImmutableList());
-        }
-
-        private static boolean isCut(RunResult result) {
-            return mayStopEarly(result.scenario())
-                    && result.verdicts().size() == result.scenario().claims().size()
-                    && result.scenario()
-                            .stop()
-                            .at()
-                            .filter(end -> result.virtualNanos() < end.toNanos())
-                            .isPresent();
+                            EarlyStop.hasCutRun(List.of(listeners)) ? result.virtualNanos() : WHOLE));
         }
     }
 

@@ -21,6 +21,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.EarlyStop;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.program.ProgramObservation;
@@ -97,7 +98,7 @@ final class ProgramRun implements TraceSink {
                 simulation.programs().forEach(Program::close);
             }
             Programs.Findings findings = programs.findings();
-            RunResult completed = run.completed(result, findings);
+            RunResult completed = run.completed(result, findings, EarlyStop.hasCutRun(listeners));
             Iterables.filter(listeners, Duty.Listener.class).forEach(listener -> listener.onDuties(run.duties));
             for (StepListener listener : Iterables.filter(listeners, StepListener.class)) {
                 listener.onIdleRules(findings.idleRules());
@@ -123,7 +124,7 @@ final class ProgramRun implements TraceSink {
         return Sets.immutableEnumSet(Sets.union(STATE_CHANGES, ImmutableSet.of(TraceEvent.Kind.SEND)));
     }
 
-    private RunResult completed(RunResult result, Programs.Findings findings) {
+    private RunResult completed(RunResult result, Programs.Findings findings, boolean isCut) {
         GapsInEvidence gaps = new GapsInEvidence(findings.gaps());
         ImmutableList<Verdict> verdicts = ImmutableList.copyOf(checked(result, gaps));
         boolean hasIdleRule = !findings.edition().has(Behaviour.OPTIONAL_RULES)
@@ -168,7 +169,7 @@ final class ProgramRun implements TraceSink {
                     "lockWaits", "Locks", ImmutableList.of(findings.lockWaits().get()));
             sections.add(line, Answer.of().showing(line));
         }
-        ImmutableList.Builder<String> warnings = ImmutableList.<String>builder().addAll(findings.warnings());
+        List<String> warnings = new ArrayList<>(findings.warnings());
         warnings.addAll(gaps.warnings(result.scenario().claims(), verdicts));
         uncounted.advice().ifPresent(advice -> {
             if (asksForElectionMessages(result.scenario()) || uncounted.hasElection() && uncounted.seemsIncomplete()) {
@@ -181,6 +182,11 @@ final class ProgramRun implements TraceSink {
         Warnings.untested(verdicts).stream()
                 .filter(warning -> !result.warnings().contains(warning))
                 .forEach(warnings::add);
+        warnings.addAll(result.warnings());
+        if (isCut) { // the other checks were not tested only because the run was stopped
+            warnings.removeAll(Warnings.untested(result.verdicts()));
+            warnings.removeAll(Warnings.untested(verdicts));
+        }
         return new RunResult(
                 result.scenario(),
                 outcome,
@@ -193,7 +199,7 @@ final class ProgramRun implements TraceSink {
                 result.roles(),
                 sections.build(),
                 result.theory(),
-                warnings.addAll(result.warnings()).build(),
+                ImmutableList.copyOf(warnings),
                 result.thrown());
     }
 

@@ -20,6 +20,8 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a hunt among programs keeps and shows. */
 @Tag("proof")
@@ -150,5 +152,21 @@ class HuntOfProgramsIT {
 
         said.assertSays(1, "a writes k = 1", "1.000 a crashes", "a reads k = 0", "--debug a");
         assertFalse(said.out().contains("5.000  a crashes"), said.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raise ValueError(), 1, false", "pass, 5, true"})
+    void warnsOfAnUntestedCheckUnlessAFailureHasCutTheRun(String statement, int exitCode, boolean warns)
+            throws IOException {
+        PythonLab lab = new PythonLab(directory);
+        lab.write("a.py", statement);
+        lab.write(
+                "s.yaml",
+                "{stop: {at: 9s}, nodes: {a: {python: a.py}}, expect: [{eventually: {prints: back}, within: 1s, after: restart}]}");
+
+        Shell.Said said = lab.dsim("hunt s.yaml --seeds 1 --no-shrink --json");
+
+        said.assertSays(exitCode);
+        assertEquals(warns, said.out().contains("in 1 of 1 run, 'eventually"), said.out());
     }
 }
