@@ -13,6 +13,7 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.fault.plan.Holds;
 import dsim.fault.plan.Targets;
+import dsim.fault.plan.WaitingFaults;
 import dsim.live.Input;
 import dsim.live.Input.Planned.Act;
 import dsim.live.control.HostControl;
@@ -38,6 +39,7 @@ final class PlanRunner {
     private final LiveJudge judge;
     private final Scenario scenario;
     private final Targets targets;
+    private final WaitingFaults waitingFaults;
 
     /** The faults that had to wait, by their positions. Their durations count from their real beginnings. */
     private final Set<Integer> late = new HashSet<>();
@@ -54,6 +56,7 @@ final class PlanRunner {
                 role -> Optional.ofNullable(judge.evaluator().roles().get(role))
                         .map(RoleTracker::holders)
                         .orElse(ImmutableList.of()));
+        this.waitingFaults = new WaitingFaults(targets);
     }
 
     /** Schedules the plan, before the run. No node reads a message between the requests of one instant. */
@@ -80,7 +83,7 @@ final class PlanRunner {
     }
 
     private void onDue(int position, FaultSchedule.Entry entry) {
-        if (!targets.admits(entry)) {
+        if (!waitingFaults.admits(entry)) {
             late.add(position);
             host.at(host.nanos() + RETRY_EVERY.toNanos(), () -> onDue(position, entry));
             return;
@@ -100,6 +103,7 @@ final class PlanRunner {
             case CRASH -> {
                 carryOut(Act.CRASH, position, running);
                 targets.onCrash(entry, both);
+                waitingFaults.onCrash(entry, both);
                 both.forEach(holds::release);
                 holds.begin(position, both);
             }

@@ -7,14 +7,10 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Finds the nodes that the faults of one run aim at, so that the simulator and a live run hit the same nodes. */
 public final class Targets {
@@ -22,18 +18,6 @@ public final class Targets {
     private final StreamKey random;
     private final Function<String, List<Address>> holders;
     private List<Address> lastCrashed = ImmutableList.of();
-    private boolean hasRandomFault;
-
-    /** The planned faults that are due, but have not begun, in the order in which they became due. */
-    private final List<FaultSchedule.Entry> waiting = new ArrayList<>();
-
-    /** The faults that were still waiting when their restart or heal came. They never begin, because nothing would end them. */
-    private final List<FaultSchedule.Entry> overtaken = new ArrayList<>();
-
-    /** The nodes that stay down until a planned restart. */
-    private final Set<Address> awaitingRestart = new LinkedHashSet<>();
-
-    private boolean isAwaitingHeal;
 
     /** Creates the targets of a run, given its seed and a function that returns the present holders of a role. */
     public Targets(Seed seed, Function<String, List<Address>> holders) {
@@ -44,89 +28,11 @@ public final class Targets {
     /** Notes the nodes that a fault has taken down. {@link Target.LastCrashed} means the last planned crash. */
     public void onCrash(FaultSchedule.Entry fault, List<Address> nodes) {
         lastCrashed = nodes.isEmpty() || fault.isRandom() ? lastCrashed : nodes;
-        if (!fault.isRandom() && fault.lasting().isEmpty()) {
-            awaitingRestart.addAll(nodes);
-        }
     }
 
-    /** Returns whether a fault that is due begins now. Otherwise, ask again when it no longer {@link #mustWait}. */
-    public boolean admits(FaultSchedule.Entry fault) {
-        hasRandomFault |= fault.isRandom();
-        if (!mustWait(fault)) {
-            if (!fault.isRandom()) {
-                onBegin(fault);
-            }
-            return true;
-        } else if (!waiting.contains(fault) && !overtaken.contains(fault)) {
-            waiting.add(fault);
-        }
-        return false;
-    }
-
-    private void onBegin(FaultSchedule.Entry planned) {
-        overtaken.addAll(waitingToBeEndedBy(planned));
-        waiting.removeAll(overtaken);
-        waiting.remove(planned);
-        restartedBy(planned).forEach(awaitingRestart::remove);
-        if (planned.fault() instanceof Fault.Heal) {
-            isAwaitingHeal = false;
-        } else if (planned.fault().kind().cuts() && planned.lasting().isEmpty()) {
-            isAwaitingHeal = true;
-        }
-    }
-
-    private Stream<FaultSchedule.Entry> waitingBefore(FaultSchedule.Entry entry) {
-        return waiting.subList(0, waiting.contains(entry) ? waiting.indexOf(entry) : waiting.size()).stream();
-    }
-
-    /** The waiting faults that a restart or a heal may be meant to end. A restart of nodes that are all down already means none of them. */
-    private List<FaultSchedule.Entry> waitingToBeEndedBy(FaultSchedule.Entry ending) {
-        return waitingBefore(ending)
-                .filter(fault -> Holds.mayEnd(ending.fault(), fault))
-                .filter(fault ->
-                        ending.fault() instanceof Fault.Heal || !awaitingRestart.containsAll(restartedBy(ending)))
-                .toList();
-    }
-
-    private List<Address> restartedBy(FaultSchedule.Entry entry) {
-        return entry.fault() instanceof Fault.Restart restart
-                ? nodes(restart.nodes(), entry, Optional.empty())
-                : ImmutableList.of();
-    }
-
-    private boolean endsFaultInForce(FaultSchedule.Entry entry) {
-        return entry.fault() instanceof Fault.Heal
-                ? isAwaitingHeal
-                : restartedBy(entry).stream().anyMatch(awaitingRestart::contains);
-    }
-
-    /**
-     * Whether a planned fault has to wait for the next holder of its role, because random faults may have removed the holder. A fault
-     * that refers to an earlier fault, as a restart does, waits as long as the earlier fault. But a restart or a heal does not
-     * wait if it also ends a fault that is in force, because that fault may be the reason why the role has no holder.
-     */
-    public boolean mustWait(FaultSchedule.Entry entry) {
-        if (!hasRandomFault || entry.isRandom()) {
-            return false;
-        }
-        Fault fault = entry.fault();
-        List<Target> named = of(fault).stream().flatMap(Targets::leaves).toList();
-        boolean followsWaitingFault = named.contains(new Target.LastCrashed())
-                ? waitingBefore(entry)
-                        .anyMatch(earlier -> earlier.fault().kind().takesDown())
-                : !waitingToBeEndedBy(entry).isEmpty() && !endsFaultInForce(entry);
-        return followsWaitingFault
-                || overtaken.contains(entry)
-                || !entry.mayBeIdle() && named.stream().anyMatch(this::isUnsettledRole);
-    }
-
-    /** A deposed leader that a random fault has cut off still claims the role, but the plan means only one leader. */
-    private boolean isUnsettledRole(Target target) {
-        if (!(target instanceof Target.Holders role)) {
-            return false;
-        }
-        int count = holders.apply(role.role()).size();
-        return count == 0 || count > 1 && role.role().equals("leader");
+    /** The nodes that hold a role now. */
+    List<Address> holdersOf(String role) {
+        return holders.apply(role);
     }
 
     /** The targets of a fault, in the order in which a scenario names them. */
@@ -139,15 +45,6 @@ public final class Targets {
             return ImmutableList.of(split.nodes());
         }
         return fault instanceof Fault.Partition partition ? partition.blocks() : ImmutableList.of();
-    }
-
-    private static Stream<Target> leaves(Target target) {
-        if (target instanceof Target.Union union) {
-            return union.parts().stream().flatMap(Targets::leaves);
-        } else if (target instanceof Target.Pick pick) {
-            return leaves(pick.of());
-        }
-        return target instanceof Target.Share share ? leaves(share.of()) : Stream.of(target);
     }
 
     /**
