@@ -218,10 +218,11 @@ public final class Chord implements AlgorithmProvider {
     private static String answer(Function<String, Measurement> metric) {
         Measurement hops = metric.apply("chord.path-length");
         double failures = metric.apply("chord.failures").value().orElse(0);
+        String mean = Numbers.significant(hops.value().orElse(0), 3);
         return hops.value().isEmpty()
                 ? ""
-                : "A lookup takes " + Numbers.significant(hops.value().getAsDouble(), 3)
-                        + " hops on average, not counting the last hop to the owner. "
+                : "A lookup takes " + mean + (mean.equals("1") ? " hop" : " hops")
+                        + " on average, not counting the last hop to the owner. "
                         + (failures == 0 ? "All lookups find" : Numbers.percent(failures) + " of the lookups miss")
                         + " the owner of the key.";
     }

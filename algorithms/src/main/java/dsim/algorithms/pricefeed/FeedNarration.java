@@ -37,7 +37,8 @@ final class FeedNarration {
             .on(
                     Published.class,
                     (node, published) -> published.isLate()
-                            ? node + " publishes " + published.quotes() + " quotes with old timestamps"
+                            ? node + " publishes " + Numbers.counted(published.quotes(), "quote")
+                                    + " with old timestamps"
                             : "")
             .on(
                     ScriptFinished.class,

@@ -17,6 +17,7 @@ import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
+import dsim.document.Numbers;
 import java.time.Duration;
 
 /** {@code run: uppercase-server} and {@code run: uppercase-client}. */
@@ -31,8 +32,8 @@ public final class Uppercase implements AlgorithmProvider {
             .on(Failed.class, (node, failed) -> node + " gives up: " + failed.reason())
             .on(
                     Cut.class,
-                    (node, cut) ->
-                            node + " misses " + cut.bytes() + " bytes: programs read " + Text.MAX_BYTES + " at most");
+                    (node, cut) -> node + " misses " + Numbers.counted(cut.bytes(), "byte") + ": programs read "
+                            + Text.MAX_BYTES + " at most");
 
     public enum Protocol {
         /** One datagram each way; it may be lost. */

@@ -3,6 +3,7 @@ package dsim.reports.print;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Column.Layout;
 import dsim.document.Command;
+import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.document.Value;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class TextTablePrinter {
             int middle = (rows - omitted) / 2;
             table.rows().subList(0, middle).forEach(row -> row(row, block));
             if (omitted > 0) {
-                text.line(INDENT + "... " + omitted + " more rows in the JSON output");
+                text.line(INDENT + "... " + Numbers.counted(omitted, "more row") + " in the JSON output");
             }
             table.rows().subList(middle + omitted, rows).forEach(row -> row(row, block));
             from = block.isEmpty() ? widths.length : block.get(block.size() - 1) + 1;

@@ -44,7 +44,7 @@ final class ValueText {
         } else if (value instanceof Value.Total total) {
             return total(total);
         } else if (value instanceof Value.Rows rows) {
-            return rows.table().rows().size() + " rows";
+            return Numbers.counted(rows.table().rows().size(), "row");
         } else if (value instanceof Value.Check check) {
             return check.isPassed() ? "passed" : "FAILED";
         } else if (value instanceof Command command) {

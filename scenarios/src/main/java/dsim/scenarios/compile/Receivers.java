@@ -3,6 +3,7 @@ package dsim.scenarios.compile;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.document.Numbers;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
@@ -49,7 +50,8 @@ record Receivers(int count, ImmutableList<Address> nodes) {
     private static Optional<Receivers> some(Values values, Tree.Mapping mapping, Scope scope) {
         int size = values.get(OF).size();
         return values.get(PICK) > size
-                ? scope.refuse(mapping.valuePlace(PICK.name()), "cannot pick more than " + size + " nodes")
+                ? scope.refuse(
+                        mapping.valuePlace(PICK.name()), "cannot pick more than " + Numbers.counted(size, "node"))
                 : Optional.of(new Receivers(values.get(PICK), values.get(OF)));
     }
 }

@@ -513,7 +513,8 @@ public final class RunReport {
         return number("messages.sent") + " sent (" + number("messages.bytes") + " bytes), "
                 + number("messages.delivered") + " delivered, " + number("messages.dropped") + " dropped"
                 + (dropped.isEmpty() ? "" : " (" + dropped + ")") + ", " + number("messages.duplicated")
-                + " duplicated" + balance() + retransmissions() + "; " + number("timers.fired") + " timers fired";
+                + " duplicated" + balance() + retransmissions() + "; " + number("timers.fired")
+                + (number("timers.fired").equals("1") ? " timer" : " timers") + " fired";
     }
 
     private String retransmissions() {

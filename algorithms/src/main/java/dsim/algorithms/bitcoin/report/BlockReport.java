@@ -37,6 +37,7 @@ import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Listing;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -574,6 +575,6 @@ final class BlockReport {
                                 .limit(REASONS_SHOWN)
                                 .map(reason -> reason.rejectName() + ": " + reason.evidence())
                                 .collect(Collectors.joining("; "))
-                        + (others > 0 ? "; and " + others + " further violations" : "");
+                        + (others > 0 ? "; and " + Numbers.counted(others, "further violation") : "");
     }
 }

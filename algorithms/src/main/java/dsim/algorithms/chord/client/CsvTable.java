@@ -2,6 +2,7 @@ package dsim.algorithms.chord.client;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.document.Numbers;
 import dsim.reports.table.CleanTable;
 import dsim.reports.table.Separator;
 import dsim.reports.table.TableException;
@@ -55,7 +56,8 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
         for (int i = 1; i < lines.size(); i++) {
             List<String> cells = lines.get(i).cells();
             if (cells.size() != names.size()) {
-                throw new TableException(lines.get(i).line(), cells.size() + " columns, not " + names.size());
+                throw new TableException(
+                        lines.get(i).line(), Numbers.counted(cells.size(), "column") + ", not " + names.size());
             }
             Map<String, String> others = new LinkedHashMap<>();
             for (int column = 0; column < cells.size(); column++) {

@@ -111,7 +111,8 @@ final class KeyedRows {
                 cells.set(CsvTable.FOURTH, Cells.whole(cells.get(CsvTable.FOURTH)));
             }
             if (row.width() > names.size() || row.cells().size() <= Collections.max(columns)) {
-                throw new TableException(row.line(), row.cells().size() + " columns, not " + names.size());
+                throw new TableException(
+                        row.line(), Numbers.counted(row.cells().size(), "column") + ", not " + names.size());
             }
             incomplete += Cells.isMissing(cells.get(0)) || Cells.isMissing(cells.get(CsvTable.FOURTH)) ? 1 : 0;
             keys.add(cells.get(0) + cells.get(CsvTable.FOURTH));

@@ -10,6 +10,7 @@ import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
 import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
 import dsim.algorithms.chord.protocol.ChordObservation.Progress;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.document.Numbers;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -38,7 +39,7 @@ public final class ChordNarration {
             .on(
                     Answered.class,
                     (node, answered) -> node + ": " + answered.request() + " " + answered.key()
-                            + (answered.keys() == 1 ? "" : " and " + (answered.keys() - 1) + " others")
+                            + (answered.keys() == 1 ? "" : " and " + Numbers.counted(answered.keys() - 1, "other"))
                             + (answered.answer().isOk() ? result(answered) : ": the owner does not answer"))
             .on(
                     Progress.class,

@@ -49,16 +49,20 @@ final class GossipAnswer {
                                 : "On average, a message reaches " + Numbers.percent(share) + " of the peers."));
         metric.apply("gossip.hops")
                 .value()
-                .ifPresent(hops -> answer.add("On average, it crosses " + Numbers.significant(hops, 3)
-                        + " links to reach a peer, which receives "
-                        + Numbers.significant(
-                                1 + metric.apply("gossip.redundancy").value().orElse(0), 3) + " copies."));
+                .ifPresent(hops -> answer.add("On average, it crosses " + mean(hops, "link", "links")
+                        + " to reach a peer, which receives "
+                        + mean(1 + metric.apply("gossip.redundancy").value().orElse(0), "copy", "copies") + "."));
         metric.apply("gossip.detection")
                 .value()
                 .ifPresent(seconds -> answer.add("The slowest detection of a crash by a neighbour takes "
                         + Numbers.fixed(seconds, 1) + "\u00a0s."));
         answer.removeIf(String::isEmpty);
         return String.join(" ", answer);
+    }
+
+    private static String mean(double value, String singular, String plural) {
+        String number = Numbers.significant(value, 3);
+        return number + " " + (number.equals("1") ? singular : plural);
     }
 
     static String size(Measurement edges) {
