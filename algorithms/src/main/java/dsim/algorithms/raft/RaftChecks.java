@@ -72,6 +72,6 @@ final class RaftChecks {
                                         + (compared.size() == 1 ? " committed entry" : " committed entries"))
                 .quoting(() -> conflict)
                 .judging("entry", compared::size)
-                .advising("Add a workload, and let a majority of the nodes reach each other");
+                .advising("Send a request in 'workload' at a time when a majority of the nodes can reach each other");
     }
 }
