@@ -2,7 +2,7 @@ package dsim.scenarios.hunt;
 
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
-import dsim.fault.plan.Holds;
+import dsim.fault.plan.Endings;
 import dsim.scenarios.run.RunResult;
 import java.time.Duration;
 import java.util.List;
@@ -35,23 +35,8 @@ final class PermanentFaults {
                         fault.armedAtNanos().isPresent() && fault.armedAtNanos().getAsLong() <= atNanos)
                 .toList();
         return begun.stream()
-                .filter(fault -> fault.entry().fault().kind().mayLast()
-                        && fault.entry().lasting().isEmpty()
-                        && !isEnded(fault, begun))
+                .filter(fault -> Endings.isPermanent(fault, begun))
                 .map(FaultReport.Line::entry)
                 .toList();
-    }
-
-    private static boolean isEnded(FaultReport.Line fault, List<FaultReport.Line> all) {
-        List<FaultReport.Line> endings = all.stream()
-                .filter(later -> Holds.mayEnd(later.entry().fault(), fault.entry())
-                        && later.armedAtNanos().getAsLong()
-                                >= fault.armedAtNanos().getAsLong())
-                .toList();
-        return !endings.isEmpty()
-                && endings.stream()
-                        .flatMap(ending -> ending.nodes().stream())
-                        .toList()
-                        .containsAll(fault.nodes());
     }
 }

@@ -9,13 +9,12 @@ import dsim.check.Expectation;
 import dsim.check.Trigger;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
-import dsim.fault.plan.Holds;
+import dsim.fault.plan.Endings;
 import dsim.scenarios.compile.Triggers;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -134,11 +133,7 @@ final class MovedDeadlines {
                 .filter(period -> period.from() <= end)
                 .filter(period -> claim.after().equals(Trigger.CALM) || period.from() > trigger + within)
                 .anyMatch(period ->
-                        period.to() + within > end || isPermanent(period.fault()) && !isEventOf(claim, period.fault()));
-    }
-
-    private boolean isPermanent(FaultSchedule.Entry fault) {
-        return fault.fault().kind().mayLast() && fault.lasting().isEmpty() && plannedEnd(fault) == 0;
+                        period.to() + within > end || period.isPermanent() && !isEventOf(claim, period.fault()));
     }
 
     private static boolean isEventOf(ExpectationSpec.Eventually claim, FaultSchedule.Entry fault) {
@@ -146,36 +141,25 @@ final class MovedDeadlines {
                 && Triggers.mayHappen(claim.after().word(), new FaultSchedule(ImmutableList.of(fault)));
     }
 
-    private record Period(FaultSchedule.Entry fault, long from, long to) {}
+    private record Period(FaultSchedule.Entry fault, long from, long to, boolean isPermanent) {}
 
     /** The periods of the planned faults. A fault that nothing ends is over when it begins. */
     private Stream<Period> periods() {
-        Optional<FaultReport> report = effects.map(Supplier::get);
-        List<Period> periods = new ArrayList<>();
-        for (int i = 0; i < all.entries().size(); i++) {
-            FaultSchedule.Entry fault = all.entries().get(i);
-            if (!fault.isRandom()) {
-                OptionalLong begun =
-                        report.isPresent() ? report.get().lines().get(i).armedAtNanos() : OptionalLong.empty();
-                long from = begun.orElse(fault.at().toNanos());
-                periods.add(new Period(
-                        fault,
-                        from,
-                        fault.lasting()
-                                .map(lasting -> from + lasting.toNanos())
-                                .orElse(Math.max(from, plannedEnd(fault)))));
-            }
-        }
-        return periods.stream();
+        List<FaultReport.Line> lines = effects.map(report -> report.get().lines().stream())
+                .orElseGet(() -> planned.entries().stream().map(MovedDeadlines::notBegun))
+                .filter(line -> !line.entry().isRandom())
+                .toList();
+        return lines.stream().map(line -> {
+            long from = Endings.beginOf(line);
+            long to = line.entry()
+                    .lasting()
+                    .map(lasting -> from + lasting.toNanos())
+                    .orElseGet(() -> Endings.of(line, lines).orElse(from));
+            return new Period(line.entry(), from, to, Endings.isPermanent(line, lines));
+        });
     }
 
-    /** The time of the restart or the heal that follows a fault; 0 if there is none. */
-    private long plannedEnd(FaultSchedule.Entry fault) {
-        return planned.entries().stream()
-                .filter(later ->
-                        Holds.mayEnd(later.fault(), fault) && later.at().compareTo(fault.at()) >= 0)
-                .mapToLong(later -> later.at().toNanos())
-                .min()
-                .orElse(0);
+    private static FaultReport.Line notBegun(FaultSchedule.Entry fault) {
+        return new FaultReport.Line(fault, OptionalLong.empty(), OptionalLong.empty(), 0, "");
     }
 }

@@ -92,6 +92,21 @@ class RandomBesidePlannedTest {
         assertEquals(Status.VACUOUS, result.outcome());
     }
 
+    /** Raft needs two of its three nodes, and cannot elect a leader if all messages are lost. */
+    @ParameterizedTest
+    @CsvSource({"n1, 0%, VACUOUS", "n, 0%, PASS", "n, 100%, FAIL"})
+    void takesACrashForOverOnlyWhenAllItsNodesHaveRestarted(String restarted, String loss, Status expected) {
+        RunResult result = ScenarioRun.evaluate(Scenario.parse("""
+            stop: {at: 20s}
+            network: {loss: %s}
+            nodes: {n: {run: raft, count: 3}}
+            faults: [{at: 8s, crash: n}, {at: 9s, restart: %s}, {at: 12s, for: 1s, crash: n1, random: true}]
+            expect: [{eventually: has-leader, within: 2s}]
+            """.formatted(loss, restarted)));
+
+        assertEquals(expected, result.outcome());
+    }
+
     /** The third column is the check's own deadline, and the last column the time in milliseconds at which the check fails. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
