@@ -16,16 +16,13 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,18 +43,16 @@ final class Leaders implements RoleTracker {
     /** The last leader of each program that has exited with status 0, except leaders that a node has given up since. */
     private final Map<Address, String> exited = new LinkedHashMap<>();
 
-    /** The node that led when it went down, for each follower that has said no more than {@code other} since. */
-    private final Map<Address, Address> lostLeaders = new HashMap<>();
+    /** A leader that went down, and the paused nodes that still regarded themselves as the leader at that time. */
+    private record Loss(Address leader, List<Address> pausedLeaders) {}
 
-    /**
-     * The names that followers used when a leader without an identity went down, each with the nodes that it may stand for. Followers
-     * can lag behind, so a name may stand for any node that had led by then, except for the nodes that followed that name themselves.
-     */
-    private final SetMultimap<String, Address> formerNames = LinkedHashMultimap.create();
+    /** The loss of its leader, for each follower that has said no more than {@code other} since. */
+    private final Map<Address, Loss> lostLeaders = new HashMap<>();
 
+    private final LeaderNames leaderNames = new LeaderNames();
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
-    private final Set<Address> haveLed = new LinkedHashSet<>();
+    private final Set<Address> haveLed = new HashSet<>();
 
     /** Whether no live node led when a node last went down or was paused. */
     private boolean wasLeftWithoutLeader;
@@ -107,6 +102,7 @@ final class Leaders implements RoleTracker {
 
     private void update(Address node, long nowNanos) {
         if (claimsToLead(node) && !paused.contains(node)) {
+            leaderNames.onLeading(node);
             leadingSinceNanos.putIfAbsent(node, nowNanos);
             haveLed.add(node);
         } else {
@@ -128,29 +124,22 @@ final class Leaders implements RoleTracker {
         return wasLeftWithoutLeader && !leadingSinceNanos.isEmpty() && haveLed.size() > 1;
     }
 
-    /**
-     * Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. A paused
-     * leader counts here, because the followers may mean that node.
-     */
+    /** Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. */
     private void onDown(Address node) {
-        if (!claimants().equals(ImmutableList.of(node)) || paused.stream().anyMatch(this::claimsToLead)) {
+        if (!claimants().equals(ImmutableList.of(node))) {
             return;
         }
+        Loss loss = new Loss(node, paused.stream().filter(this::claimsToLead).toList());
         Set<String> names = new HashSet<>();
         accepted.forEach((follower, leader) -> {
             if (leader.equals(WatchRule.OTHER)) {
-                lostLeaders.putIfAbsent(follower, node);
-            } else if (!follower.equals(node) && !leader.equals(WatchRule.NONE)) {
+                lostLeaders.putIfAbsent(follower, loss);
+            } else if (!isSelf(leader, follower) && !leader.equals(WatchRule.NONE)) {
                 names.add(leader);
             }
         });
         if (names.size() == 1 && !ids.containsKey(node)) {
-            String name = Iterables.getOnlyElement(names);
-            Set<Address> owners = formerNames.get(name);
-            if (owners.isEmpty()) {
-                owners.addAll(haveLed);
-            }
-            owners.removeIf(each -> !each.equals(node) && name.equals(accepted.get(each)));
+            leaderNames.onLost(Iterables.getOnlyElement(names), node);
         }
     }
 
@@ -189,6 +178,13 @@ final class Leaders implements RoleTracker {
         exited.remove(node);
         lostLeaders.remove(node);
         String former = accepted.put(node, leader);
+        if (!leader.equals(former)) {
+            leaderNames.onSwitch(
+                    leader,
+                    claimants().reverse().stream()
+                            .filter(each -> !each.equals(node))
+                            .findFirst());
+        }
         if (former != null && !former.equals(leader) && !former.equals(WatchRule.NONE)) {
             exited.entrySet().removeIf(each -> names(former, each.getKey()) && isSelf(each.getValue(), each.getKey()));
         }
@@ -231,9 +227,7 @@ final class Leaders implements RoleTracker {
         return Stream.concat(ids.keySet().stream(), accepted.keySet().stream())
                 .filter(node -> names(id, node))
                 .findFirst()
-                .or(() -> Optional.of(formerNames.get(id))
-                        .filter(owners -> owners.size() == 1)
-                        .map(Iterables::getOnlyElement));
+                .or(() -> leaderNames.lostLeader(id));
     }
 
     /** Since when two nodes lead. */
@@ -261,28 +255,27 @@ final class Leaders implements RoleTracker {
 
     /** A follower that still has a leader which went down, while another node leads. */
     Optional<Objection> outdatedFollower() {
-        Optional<Address> leader = claimants().stream().findFirst();
-        for (Map.Entry<Address, String> follower : accepted.entrySet()) {
-            Address node = follower.getKey();
-            String id = follower.getValue();
-            Collection<Address> former = id.equals(WatchRule.OTHER)
-                    ? Stream.ofNullable(lostLeaders.get(node)).toList()
-                    : formerNames.get(id);
-            if (!former.isEmpty()
-                    && !paused.contains(node)
-                    && leader.filter(now -> !former.contains(now) && !names(id, now))
-                            .isPresent()) {
-                String hosts = former.stream().map(Address::host).collect(Collectors.joining(" or "));
-                return Optional.of(new Objection(
-                        node,
-                        node.host()
-                                + (id.equals(WatchRule.OTHER)
-                                        ? " has named no leader since " + hosts + " went down"
-                                        : " follows " + id + ", which was " + hosts)
-                                + ", but " + description()));
-            }
-        }
-        return Optional.empty();
+        return claimants().stream()
+                .findFirst()
+                .flatMap(leader -> accepted.entrySet().stream()
+                        .filter(follower -> !paused.contains(follower.getKey()))
+                        .flatMap(follower -> outdated(follower.getKey(), follower.getValue(), leader).stream())
+                        .findFirst());
+    }
+
+    private Optional<Objection> outdated(Address follower, String id, Address leader) {
+        Optional<String> state = id.equals(WatchRule.OTHER)
+                ? Optional.ofNullable(lostLeaders.get(follower))
+                        .filter(loss -> !loss.leader().equals(leader)
+                                && !loss.pausedLeaders().contains(leader))
+                        .map(loss ->
+                                "has named no leader since " + loss.leader().host() + " went down")
+                : leaderNames
+                        .lostLeader(id)
+                        .filter(any -> !names(id, leader) && !leaderNames.mayMean(id, leader))
+                        .map(lost ->
+                                "follows " + id + ", which was " + lost.host() + " (if not, add a rule with 'id')");
+        return state.map(text -> new Objection(follower, follower.host() + " " + text + ", but " + description()));
     }
 
     /** The number of nodes that have led at some time. */

@@ -46,17 +46,22 @@ class ProgramFactsTest {
     /** p2 has the id 20, and p1 has the id 10. p1 leads when it crashes at 4.5 s. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        is 20, -, is me / is me, none, -, -, is me     / is 20               | $1    | ``                               | PASS
-        is 20, -, is me / is me                        / is 20               | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
-        is 20, -, is me / is me                        / is 20               | other | `, {at: 2s, for: 4s, pause: p2}` | PASS
-        is 20, -, is me / is me                        / none, @ 7 & is 20   | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
-        is 20, -, is me / is me, none, is 10, -, is me / is 20, -, is 10     | $1    | ``                               | FAIL
-        is me           / none, -, -, -, is me         / is 10               | $1    | ``                               | FAIL
+        is 20, -, is me / is me, none, -, -, is me / is 20               | $1    | ``                               | PASS
+        is 20, -, is me / is me / is 20                                  | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
+        is 20, -, is me / is me / is 20                                  | other | `, {at: 2s, for: 4s, pause: p2}` | PASS
+        is 20, -, is me / is me / none, @ 7 & is 20                      | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
+        none, -, is me / none, is me, none, -, is me / is 20             | $1    | ``                               | PASS
+        is me / none, -, -, -, is me / is 10, is 20, @ 6 & none & is 20  | $1    | ``                               | PASS
+        is 20, -, is me / is me, none, is 10, -, is me / is 20, -, is 10 | $1    | ``                               | FAIL
+        is 20, -, is me / is me, none, -, -, is me / is 20, -, -, is 10  | $1    | ``                               | FAIL
+        is me / none, -, -, -, is me / is 10, @ 6 & is 10                | $1    | ``                               | FAIL
+        none, -, is me / is me / is 20 / none, -, -, -, is me            | other | `, {at: 2s, pause: p2}`          | FAIL
+        is me / none, -, -, -, is me / is 10                             | $1    | ``                               | FAIL
         """)
     void aFollowerMayMissALeaderThatComesAndGoes(String steps, String name, String pause, Status expected)
             throws IOException {
         RunResult result = transcripts.run(
-                steps.replaceAll(" +", " "),
+                steps,
                 "watch: [{line: is me, leader: self}, {line: none, leader: none}, {line: 'is ([0-9]+)', leader: " + name
                         + "}]",
                 "faults: [{at: 4.5s, crash: p1}" + pause + "], expect: [{finally: leader-agreed}]");
