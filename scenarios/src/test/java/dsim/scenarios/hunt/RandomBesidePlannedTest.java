@@ -11,6 +11,7 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.RunEvaluator;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceEvent;
@@ -94,17 +95,32 @@ class RandomBesidePlannedTest {
 
     /** Raft needs two of its three nodes, and cannot elect a leader if all messages are lost. */
     @ParameterizedTest
-    @CsvSource({"n1, 0%, VACUOUS", "n, 0%, PASS", "n, 100%, FAIL"})
-    void takesACrashForOverOnlyWhenAllItsNodesHaveRestarted(String restarted, String loss, Status expected) {
-        RunResult result = ScenarioRun.evaluate(Scenario.parse("""
+    @CsvSource(delimiter = '|', textBlock = """
+        {at: 9s, restart: n1}                                          | 0%   | VACUOUS
+        {at: 9s, restart: n1}, {at: 10s, when: has-leader, restart: n} | 0%   | VACUOUS
+        {at: 9s, restart: n}                                           | 0%   | PASS
+        {at: 9s, restart: n}                                           | 100% | FAIL
+        """)
+    void takesACrashForOverOnlyWhenAllItsNodesHaveRestarted(String restarts, String loss, Status expected) {
+        Scenario scenario = Scenario.parse("""
             stop: {at: 20s}
             network: {loss: %s}
             nodes: {n: {run: raft, count: 3}}
-            faults: [{at: 8s, crash: n}, {at: 9s, restart: %s}, {at: 12s, for: 1s, crash: n1, random: true}]
+            faults: [{at: 8s, crash: n}, %s, {at: 12s, for: 1s, crash: n1, random: true}]
             expect: [{eventually: has-leader, within: 2s}]
-            """.formatted(loss, restarted)));
+            """.formatted(loss, restarts));
+        RunEvaluator ofLiveRun = RunEvaluator.asPlanned(scenario);
+
+        RunResult result =
+                ScenarioRun.evaluate(scenario, event -> ofLiveRun.listeners().forEach(sink -> sink.on(event)));
 
         assertEquals(expected, result.outcome());
+        int randomFault = scenario.faults().entries().size() - 1;
+        assertEquals(
+                expected,
+                ofLiveRun
+                        .result(20_000_000_000L, result.ledger(), randomFault, Optional.empty())
+                        .outcome());
     }
 
     /** The third column is the check's own deadline, and the last column the time in milliseconds at which the check fails. */

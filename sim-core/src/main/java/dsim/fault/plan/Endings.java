@@ -15,11 +15,14 @@ public final class Endings {
 
     /**
      * The time at which a fault is ended; empty if it stays in force. A crash is over only when all its nodes have restarted. The nodes of
-     * a restart that is still to come are unknown, so that restart is expected to end the crash.
+     * a restart that is still to come are unknown, so that restart is expected to end the crash. An ending that still waits
+     * for a condition does not count, because the condition may never hold.
      */
     public static OptionalLong of(FaultReport.Line fault, List<FaultReport.Line> all) {
         List<FaultReport.Line> endings = all.stream()
                 .filter(later -> Holds.mayEnd(later.entry().fault(), fault.entry()) && beginOf(later) >= beginOf(fault))
+                .filter(later ->
+                        later.armedAtNanos().isPresent() || later.entry().when().isEmpty())
                 .sorted(Comparator.comparingLong(Endings::beginOf))
                 .toList();
         Set<Address> down = new HashSet<>(fault.nodes());
