@@ -67,6 +67,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <workingDirectory>${scenarios}</workingDirectory>
+          <!-- BrowserIT takes longest, so it starts first. -->
+          <runOrder>alphabetical</runOrder>
         </configuration>
         <executions>
           <!-- The tests need the compiled simulator and the archive. -->
@@ -182,9 +184,8 @@
             <configuration>
               <target>
                 <java classname="dsim.scenarios.browser.compiler.PageCompiler" fork="true" maxmemory="3g" failonerror="true">
-                  <!-- The simpler compiler of the JVM takes 40 % less processor time here. -->
-                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <jvmarg value="-XX:+UseSerialGC"/>
+                  <jvmarg line="${optimize.hottest}"/>
+                  <jvmarg line="-XX:+UseSerialGC -Xms2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
                   <jvmarg value="-XX:MetaspaceSize=256m"/>
                   <classpath>
                     <path refid="maven.compile.classpath"/>
