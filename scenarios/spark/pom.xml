@@ -103,6 +103,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The tests of the module "scenarios" have already prepared the JDK for Java programs in this cache. -->
+          <environmentVariables>
+            <XDG_CACHE_HOME>${project.basedir}/../target/cache</XDG_CACHE_HOME>
+          </environmentVariables>
+        </configuration>
         <executions>
           <!-- The tests start the program from its jars. -->
           <execution>
@@ -113,25 +119,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The module "browser" replaces dsim.jar, so the tests wait for it. -->
-    <profile>
-      <id>dist</id>
-      <dependencies>
-        <dependency>
-          <groupId>dsim</groupId>
-          <artifactId>browser</artifactId>
-          <version>${project.version}</version>
-          <scope>provided</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,15 +31,20 @@ import org.junit.jupiter.api.io.TempDir;
 /** A master and two workers on the loopback interface. All programs are processes of their own, started from the built jars. */
 class SparkIT {
 
+    /** A copy of dsim.jar, because the module "browser" may replace the original while these tests run. */
     private static final Path PROGRAM =
-            Path.of("../target/dsim.jar").toAbsolutePath().normalize();
+            Path.of("../target/dsim-on-spark.jar").toAbsolutePath().normalize();
+
     private static final Path SPARK = PROGRAM.resolveSibling("spark");
     private static final Pattern MASTER = Pattern.compile(".*Starting Spark master at (spark://\\S+)");
     private static final Pattern REGISTERED = Pattern.compile(".*Successfully registered with master.*");
 
+    /** All JVMs of these tests end before the optimizing compiler pays off. */
+    private static final List<String> JVM_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
     private static final String SCENARIO = """
             question: How often does a dice break?
-            stop: {at: 10s}
+            stop: {at: 1s}
             network: {latency: 1ms}
             nodes: {d: {run: dice, count: 4}}
             """;
@@ -45,6 +53,16 @@ class SparkIT {
     private Path directory;
 
     private final List<Process> daemons = new ArrayList<>();
+
+    @BeforeAll
+    static void copyProgram() throws IOException {
+        Files.copy(PROGRAM.resolveSibling("dsim.jar"), PROGRAM, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @AfterAll
+    static void deleteProgram() throws IOException {
+        Files.delete(PROGRAM);
+    }
 
     @BeforeEach
     void packAlgorithm() throws IOException {
@@ -74,10 +92,11 @@ class SparkIT {
         String master = daemon(MASTER, "master.Master").group(1);
         daemon(REGISTERED, "worker.Worker", "--cores", "1", "--memory", "1g", "--work-dir", "one", master);
         daemon(REGISTERED, "worker.Worker", "--cores", "1", "--memory", "1g", "--work-dir", "two", master);
-        Process here = sweep("here");
+        String longRuns = "--set=stop.at=10s"; // so that the worker is still busy when it is killed
+        Process here = sweep("here", longRuns);
         String expected = text(here);
 
-        Process there = sweep("there", "--on", master);
+        Process there = sweep("there", longRuns, "--on", master);
         try (BufferedReader err = there.errorReader(StandardCharsets.UTF_8)) {
             String line = err.readLine();
             while (!line.endsWith(" of 400 runs")) { // it may have to wait for the workers
@@ -151,7 +170,11 @@ class SparkIT {
     }
 
     private Process dsim(String folder, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("-Dspark.executor.memory=512m", "-jar", PROGRAM.toString()));
+        List<String> command = new ArrayList<>(List.of(
+                "-Dspark.executor.memory=512m",
+                "-Dspark.executor.extraJavaOptions=" + String.join(" ", JVM_OPTIONS),
+                "-jar",
+                PROGRAM.toString()));
         command.addAll(arguments);
         ProcessBuilder builder =
                 java(command).directory(directory.resolve(folder).toFile());
@@ -191,10 +214,9 @@ class SparkIT {
     }
 
     private static ProcessBuilder java(List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC"));
+        List<String> command = new ArrayList<>();
+        command.add(ProcessHandle.current().info().command().orElse("java"));
+        command.addAll(JVM_OPTIONS);
         command.addAll(arguments);
         return new ProcessBuilder(command);
     }
