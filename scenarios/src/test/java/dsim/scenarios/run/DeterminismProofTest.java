@@ -40,7 +40,13 @@ class DeterminismProofTest {
                 List.of(
                         JAVA,
                         "-XX:+UseSerialGC",
-                        "-Xint",
+                        // dsim and its libraries are interpreted. Interpreting the JDK's hash functions and
+                        // collections too would take three times as long.
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:CompileCommand=quiet",
+                        "-XX:CompileCommand=compileonly,java.*::*",
+                        "-XX:CompileCommand=compileonly,jdk.*::*",
+                        "-XX:CompileCommand=compileonly,sun.*::*",
                         "-Duser.language=tr",
                         "-Duser.country=TR",
                         "-Duser.timezone=Asia/Kathmandu",
