@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -59,6 +60,15 @@ class ExercisesIT {
                         Map.of("received_at.items\\(\\)", "list($0)")));
     }
 
+    @Test
+    void findsTheBugOfTheElectionWithTheDefaultSeedsAndVariations() {
+        PythonLab.assumePython();
+        PythonLab lab = new PythonLab(directory);
+        lab.dsim("new python e --example bully").assertSays(0);
+
+        lab.dsim("hunt e/chaos.yaml --no-shrink").assertSays(1, "both lead");
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("exercises")
     void savesAScenarioThatOnlyTheMendedProgramPasses(
@@ -67,7 +77,9 @@ class ExercisesIT {
         PythonLab lab = new PythonLab(directory);
         lab.dsim("new python e --example " + example).assertSays(0);
         lab.dsim("run e/lab.yaml").assertSays(0);
-        lab.dsim("hunt e/chaos.yaml").assertSays(1, defect);
+        // With thread switches, shrinking the election takes minutes. So it gets the options that hunt.md shows.
+        String options = example.equals("bully") ? " --seeds 30..35 --no-variations" : "";
+        lab.dsim("hunt e/chaos.yaml" + options).assertSays(1, defect);
         String saved;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "hunt-*[0-9].yaml")) {
             saved = Iterables.getOnlyElement(files).getFileName().toString();
