@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
-import com.google.common.io.Resources;
 import dsim.scenarios.cli.Main;
+import dsim.scenarios.testkit.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,8 +44,26 @@ class JavaOracleIT {
 
     private static final Pattern FOLD = Pattern.compile("\n {10,}");
 
+    private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
+
+    private static final Path SOURCES = Path.of("src/test/resources/dsim/scenarios/program/jvm/oracle");
+
+    /** For each JDK, the directory with the classes that its compiler has made of all programs. */
+    private static final Map<Path, Path> CLASSES = new HashMap<>();
+
     @TempDir
     private Path directory;
+
+    @BeforeAll
+    static void compile(@TempDir Path output) throws Exception {
+        for (Path jdk : jdks()) {
+            Path classes = Files.createTempDirectory(output, "classes");
+            List<String> arguments = Lists.newArrayList("-J-XX:TieredStopAtLevel=1", "-d", classes.toString());
+            PROGRAMS.forEach(program -> arguments.add(program + ".java"));
+            call(SOURCES, jdk, "javac", arguments.toArray(String[]::new));
+            CLASSES.put(jdk, classes);
+        }
+    }
 
     static Stream<Arguments> programs() throws IOException {
         return jdks().stream().flatMap(jdk -> PROGRAMS.stream().map(program -> Arguments.of(jdk, program)));
@@ -51,7 +71,7 @@ class JavaOracleIT {
 
     /** Also JDK 21 and 25, where {@code JAVA21_HOME} and {@code JAVA25_HOME} say or where Debian puts them. */
     private static Set<Path> jdks() throws IOException {
-        Set<Path> homes = new LinkedHashSet<>(List.of(Path.of(System.getProperty("java.home"))));
+        Set<Path> homes = new LinkedHashSet<>(List.of(OWN_JDK));
         for (String release : List.of("21", "25")) {
             Stream<String> installed = Stream.of(
                             Objects.requireNonNullElse(new File("/usr/lib/jvm").listFiles(), new File[0]))
@@ -72,34 +92,44 @@ class JavaOracleIT {
     void printsWhatTheProgramPrintsWithoutIt(Path jdk, String program) throws Exception {
         Path lab = Files.createDirectory(directory.resolve("lab"));
         for (String file : List.of(program + ".java", "Probe.java")) {
-            Files.write(
-                    lab.resolve(file),
-                    Resources.toByteArray(Resources.getResource("dsim/scenarios/program/jvm/oracle/" + file)));
+            Files.copy(SOURCES.resolve(file), lab.resolve(file));
         }
         Files.writeString(lab.resolve("given.txt"), "given\n");
         Files.writeString(directory.resolve("s.yaml"), "stop: {at: 1h}\nnodes: {a: {java: lab/" + program + ".java}}");
         Map<String, String> before = contentOf(lab);
 
-        String narration = call(
+        String narration = simulate(jdk);
+
+        assertEquals(before, contentOf(lab));
+        assertEquals(
+                call(lab, jdk, "java", "-cp", CLASSES.get(jdk) + ":.", program)
+                        .lines()
+                        .toList(),
+                PRINTED.matcher(FOLD.matcher(narration).replaceAll(" "))
+                        .results()
+                        .map(line -> line.group(1))
+                        .toList());
+    }
+
+    /** Returns the narration. Nodes use the JDK on which dsim runs, so another JDK needs another process. */
+    private String simulate(Path jdk) throws Exception {
+        if (jdk.equals(OWN_JDK)) {
+            Shell.Said said = Shell.in(directory).run("run", "s.yaml", "--narrate");
+            said.assertSays(0);
+            return said.out();
+        }
+        return call(
                 directory,
                 jdk,
                 "java",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName(),
                 "run",
                 "s.yaml",
                 "--narrate");
-
-        assertEquals(before, contentOf(lab));
-        call(lab, jdk, "javac", "-J-XX:TieredStopAtLevel=1", "-d", "../classes", program + ".java");
-        assertEquals(
-                call(lab, jdk, "java", "-cp", "../classes:.", program).lines().toList(),
-                PRINTED.matcher(FOLD.matcher(narration).replaceAll(" "))
-                        .results()
-                        .map(line -> line.group(1))
-                        .toList());
     }
 
     private static Map<String, String> contentOf(Path folder) throws IOException {
