@@ -209,7 +209,7 @@ class ExportCommandTest {
     @Tag("proof")
     @Test
     void rejectsALogThatIsTooLongForShiviz() {
-        Shell.Said said = shell.run("export", "chord-churn", "--format", "shiviz");
+        Shell.Said said = shell.run("export", "chord-churn", "--set=stop.at=60s", "--format", "shiviz");
 
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertTrue(said.complaints().contains("the log has more than 50 MB after "), said.err());

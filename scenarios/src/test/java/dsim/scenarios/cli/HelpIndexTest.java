@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class HelpIndexTest {
 
-    private static final HelpIndex WORDS = new HelpIndex(AlgorithmRegistry.ofClassPath());
+    private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
+
+    private static final HelpIndex WORDS = new HelpIndex(REGISTRY);
 
     private static final Pattern GROUP = Pattern.compile("\\w+: \\{run: ([a-z-]+)([^{}]|\\{[^{}]*})*}");
 
@@ -33,9 +35,8 @@ class HelpIndexTest {
         for (String algorithm : word.algorithms().isEmpty() ? ImmutableList.of("bully") : word.algorithms()) {
             String yaml = scenario(word, algorithm);
 
-            String problems = new ScenarioReader(AlgorithmRegistry.ofClassPath())
-                    .read("example.yaml", yaml)
-                    .problemReport();
+            String problems =
+                    new ScenarioReader(REGISTRY).read("example.yaml", yaml).problemReport();
 
             boolean needsAValue = word.example().contains("...") || problems.contains("' is missing: ");
             assertTrue(problems.isEmpty() || needsAValue, () -> yaml + problems);
@@ -44,8 +45,7 @@ class HelpIndexTest {
 
     /** The groups in the example of an algorithm but its last one: its nodes may need them, unless a parameter names them. */
     private static String others(String name) {
-        Algorithm<?, ?, ?> algorithm =
-                AlgorithmRegistry.ofClassPath().algorithm(name).orElseThrow();
+        Algorithm<?, ?, ?> algorithm = REGISTRY.algorithm(name).orElseThrow();
         return algorithm.isServer() || NAMED_GROUP.matcher(algorithm.example()).find()
                 ? ""
                 : GROUP.matcher(algorithm.example())

@@ -47,7 +47,9 @@ class ReleaseArchiveIT {
     private String sh(String script) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
         shell.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
-        shell.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"); // for a short life
+        // Maven and its tests end before the optimizing compiler pays off.
+        shell.environment()
+                .put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -DargLine=-XX:TieredStopAtLevel=1");
         Process process =
                 shell.directory(directory.toFile()).redirectErrorStream(true).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -121,8 +123,8 @@ class ReleaseArchiveIT {
         String guava = Stream.of(System.getProperty("java.class.path").split(":", -1))
                 .filter(jar -> jar.contains("/com/google/guava/"))
                 .collect(Collectors.joining(":"));
-        String library =
-                "java -cp '" + home.resolve("lib/dsim-library.jar") + ":" + guava + "' " + Main.class.getName();
+        String library = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '" + home.resolve("lib/dsim-library.jar")
+                + ":" + guava + "' " + Main.class.getName();
         for (String dsim : List.of("dsim", library)) {
             String out = sh("""
                 DSIM run bitcoin-side-branch --set nodes.forger.params.tx=1 --json || test $? = 1
