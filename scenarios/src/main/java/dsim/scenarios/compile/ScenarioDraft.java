@@ -73,7 +73,7 @@ public final class ScenarioDraft {
     }
 
     /**
-     * Lists the random faults of a scenario after its planned faults.
+     * Lists the random faults of a scenario after its planned faults. As under {@code chaos}, each of them may be idle.
      *
      * @param scenario as this draft describes it, or with its random faults listed already
      */
@@ -84,7 +84,7 @@ public final class ScenarioDraft {
         ImmutableList<Tree> planned = list("faults");
         ImmutableList<FaultSchedule.Entry> all =
                 scenario.withDrawnFaults().faults().entries();
-        Stream<Tree> drawn = all.stream().skip(planned.size()).map(fault -> entry(fault, scenario.hasStorm()));
+        Stream<Tree> drawn = all.stream().skip(planned.size()).map(fault -> entry(fault, true));
         ScenarioDraft listed = with("chaos", "")
                 .withList("faults", Stream.concat(planned.stream(), drawn).toList());
         boolean areAllCalm = scenario.withDrawnFaults().claims().stream()

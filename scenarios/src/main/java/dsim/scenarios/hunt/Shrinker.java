@@ -236,6 +236,7 @@ public final class Shrinker {
     private void shrink() {
         keepFailedCheck();
         List<FaultSchedule.Entry> planned = faults().subList(0, best.plannedFaults());
+        boolean hasDrawnFaults = faults().size() > planned.size();
         stopAfter(2 * best.failure().atNanos());
         removeKinds(planned);
         best.habits().forEach(habit -> failsWithout(fault -> habit.contains(identity(fault))));
@@ -261,7 +262,7 @@ public final class Shrinker {
             }
         }
         stopAfter(best.failure().atNanos());
-        if (!best.habits().isEmpty()) {
+        if (hasDrawnFaults) {
             demandEffects();
         }
     }
@@ -323,7 +324,7 @@ public final class Shrinker {
     }
 
     /**
-     * Any fault of a whole storm may be idle, but the remaining faults should keep their effects. An idle fault can remain too, for
+     * Any of the drawn faults may be idle, but the remaining faults should keep their effects. An idle fault can remain too, for
      * example because it starts a deadline, and must not make the run of a corrected program vacuous.
      */
     private void demandEffects() {

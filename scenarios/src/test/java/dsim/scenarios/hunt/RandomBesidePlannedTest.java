@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -180,6 +181,21 @@ class RandomBesidePlannedTest {
                 fault -> fault.fault().kind());
         assertEquals(kinds.contains(FaultKind.CRASH), kinds.contains(FaultKind.RESTART), kinds::toString);
         assertTrue(!kinds.contains(FaultKind.PARTITION) || kinds.contains(FaultKind.HEAL), kinds::toString);
+    }
+
+    /** Eight long crashes of one node overlap, so some of them find it down already. */
+    @Test
+    void savesAnIdleRandomFaultSoThatACorrectAlgorithmStillPasses() {
+        ScenarioDraft draft = draft(
+                "chaos: {kinds: [crash], nodes: p1, faults: 8, for: 4s, to: 6s}, expect: [{finally: leader-agreed}]");
+
+        RunResult saved =
+                ScenarioRun.evaluate(Shrinker.found(draft, draft.compile().orElseThrow(), "a test")
+                        .compile()
+                        .orElseThrow());
+
+        assertTrue(saved.ledger().lines().stream().anyMatch(fault -> fault.affected() == 0));
+        assertEquals(Status.PASS, saved.outcome());
     }
 
     private static ScenarioDraft draft(String rest) {
