@@ -2,7 +2,6 @@ package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -130,16 +129,16 @@ final class Leaders implements RoleTracker {
             return;
         }
         Loss loss = new Loss(node, paused.stream().filter(this::claimsToLead).toList());
-        Set<String> names = new HashSet<>();
+        SetMultimap<String, Address> followers = LinkedHashMultimap.create();
         accepted.forEach((follower, leader) -> {
             if (leader.equals(WatchRule.OTHER)) {
                 lostLeaders.putIfAbsent(follower, loss);
             } else if (!isSelf(leader, follower) && !leader.equals(WatchRule.NONE)) {
-                names.add(leader);
+                followers.put(leader, follower);
             }
         });
-        if (names.size() == 1 && !ids.containsKey(node)) {
-            leaderNames.onLost(Iterables.getOnlyElement(names), node);
+        if (followers.keySet().size() == 1 && !ids.containsKey(node)) {
+            leaderNames.onLost(followers.keySet().iterator().next(), node, loss.pausedLeaders(), followers.values());
         }
     }
 
