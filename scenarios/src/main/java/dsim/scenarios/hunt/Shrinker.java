@@ -263,7 +263,7 @@ public final class Shrinker {
         }
         stopAfter(best.failure().atNanos());
         if (hasDrawnFaults) {
-            demandEffects();
+            demandEffects(planned);
         }
     }
 
@@ -325,12 +325,16 @@ public final class Shrinker {
 
     /**
      * Any of the drawn faults may be idle, but the remaining faults should keep their effects. An idle fault can remain too, for
-     * example because it starts a deadline, and must not make the run of a corrected program vacuous.
+     * example because it starts a deadline, and must not make the run of a corrected program vacuous. The kinds of faults that the user
+     * has allowed to be idle keep their mark.
      */
-    private void demandEffects() {
+    private void demandEffects(List<FaultSchedule.Entry> planned) {
         ImmutableList<Tree> faults = best.draft().list(FAULTS);
         for (int i = 0; i < faults.size(); i++) {
-            if (best.result().ledger().lines().get(i).affected() > 0) {
+            FaultKind kind = faults().get(i).fault().kind();
+            boolean isMarkedByUser = planned.stream()
+                    .anyMatch(fault -> fault.mayBeIdle() && fault.fault().kind() == kind);
+            if (!isMarkedByUser && best.result().ledger().lines().get(i).affected() > 0) {
                 ((Tree.Mapping) faults.get(i)).remove("may-be-idle");
             }
         }

@@ -183,6 +183,19 @@ class RandomBesidePlannedTest {
         assertTrue(!kinds.contains(FaultKind.PARTITION) || kinds.contains(FaultKind.HEAL), kinds::toString);
     }
 
+    @Test
+    void shrinkingKeepsTheUsersPermissionForAFaultToBeIdle() {
+        ScenarioDraft draft = draft(
+                "faults: [{at: 30s, crash: p, may-be-idle: true}], chaos: {kinds: [duplicate]}, expect: [{finally: has-leader}]");
+
+        Shrinker.Failing smallest =
+                Shrinker.shrink(Shrinker.explicit(draft, Seed.of(1), "a test"), event -> {}, () -> false, size -> {});
+
+        assertEquals(
+                List.of(true),
+                Lists.transform(smallest.result().scenario().faults().entries(), fault -> fault.mayBeIdle()));
+    }
+
     /** Eight long crashes of one node overlap, so some of them find it down already. */
     @Test
     void savesAnIdleRandomFaultSoThatACorrectAlgorithmStillPasses() {
