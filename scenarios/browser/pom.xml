@@ -185,7 +185,7 @@
               <target>
                 <java classname="dsim.scenarios.browser.compiler.PageCompiler" fork="true" maxmemory="3g" failonerror="true">
                   <jvmarg line="${optimize.hottest}"/>
-                  <jvmarg line="-XX:+UseSerialGC -Xms2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
+                  <jvmarg line="-XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
                   <jvmarg value="-XX:MetaspaceSize=256m"/>
                   <classpath>
                     <path refid="maven.compile.classpath"/>

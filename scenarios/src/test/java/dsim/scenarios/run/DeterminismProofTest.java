@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The same scenario, seed and version give the same run in every JVM: other collectors, no compiler, other locales and time
+ * The same scenario, seed and version give the same run in every JVM: other collectors, dsim's code interpreted, other locales and time
  * zones, other identity hashes, and a newer JDK where there is one.
  */
 @Tag("proof")
