@@ -167,7 +167,9 @@ public final class RunReport {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
         List<Section> story = FailureStory.in(result);
+        List<Section> results = diagram.isPresent() && story.isEmpty() ? tablesOfAnswer() : List.of();
         diagram.ifPresent(all::add);
+        all.addAll(results);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
         story.stream().filter(each -> !(each instanceof Answer)).forEach(all::add);
         result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
@@ -176,7 +178,7 @@ public final class RunReport {
         Stream.concat(
                         result.sections().stream().filter(each -> !isTopology(each) && !story.contains(each)),
                         sections.stream())
-                .filter(each -> !(each instanceof Answer))
+                .filter(each -> !(each instanceof Answer) && !results.contains(each))
                 .forEach(all::add);
         all.add(metrics());
         all.add(judged(), DeprecatedFields.of(result));
@@ -190,6 +192,15 @@ public final class RunReport {
         }
         all.add(footer(), answer());
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
+    }
+
+    /** The tables of the report that its short answer shows too. A page has them next to the player. */
+    private List<Section> tablesOfAnswer() {
+        List<Section> own = ImmutableList.copyOf(Iterables.concat(result.sections(), sections));
+        List<Section> evidence = Answer.in(own).evidence();
+        return own.stream()
+                .filter(section -> section instanceof Table && evidence.contains(section))
+                .toList();
     }
 
     /** The sections that a command has added are its result, unless they contain an answer. */
