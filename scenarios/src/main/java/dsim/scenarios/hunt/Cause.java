@@ -106,7 +106,7 @@ final class Cause {
         ScenarioDraft calm = calm(draft, faults);
         return failed.computeIfAbsent(
                 calm.text(),
-                text -> Shrinker.tried(calm, scenario -> ScenarioRun.evaluate(scenario, events))
+                text -> Candidates.tried(calm, scenario -> ScenarioRun.evaluate(scenario, events))
                         .flatMap(RunExecutor::complete)
                         .map(result -> result.verdicts().stream()
                                 .filter(verdict -> !verdict.holds())

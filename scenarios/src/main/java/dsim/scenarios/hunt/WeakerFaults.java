@@ -1,5 +1,8 @@
 package dsim.scenarios.hunt;
 
+import static dsim.scenarios.hunt.DraftEntries.FAULTS;
+import static dsim.scenarios.hunt.DraftEntries.MILLI;
+
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.schema.Quantity;
@@ -18,9 +21,6 @@ import java.util.regex.Pattern;
  */
 record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails) {
 
-    private static final String FAULTS = "faults";
-    private static final long MILLI = 1_000_000;
-
     /** Numbers that say how strong a fault is, with their units. */
     private static final Pattern INTENSITY = Pattern.compile("(-?)([0-9]+)(%|ms|)");
 
@@ -33,7 +33,7 @@ record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails
                 String path = FAULTS + "[" + i + "]." + kind;
                 removeNames(path, value);
                 if (value instanceof Tree.Mapping mapping) {
-                    Shrinker.kindOf(fault)
+                    DraftEntries.kindOf(fault)
                             .strengthKeys()
                             .forEach(key -> mapping.text(key).ifPresent(text -> weaken(path + "." + key, text)));
                 }
@@ -64,7 +64,7 @@ record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails
 
     private void shorten(int fault) {
         long nanos =
-                Shrinker.duration(best.get().list(FAULTS).get(fault), "for").orElse(0L);
+                DraftEntries.duration(best.get().list(FAULTS).get(fault), "for").orElse(0L);
         while (nanos >= 2 * MILLI) {
             nanos = rounded(nanos / 2);
             if (!fails.test(best.get().with(FAULTS + "[" + fault + "].for", Quantity.DURATION.text(nanos)))) {
