@@ -73,13 +73,19 @@ final class Candidates {
 
     /** Runs a candidate, and keeps it if it fails alike. */
     boolean fails(ScenarioDraft candidate) {
+        return failsAt(best.failure().position(), candidate);
+    }
+
+    /** Like {@link #fails}, for a candidate that lists the failed check at another position. */
+    boolean failsAt(int position, ScenarioDraft candidate) {
         if (isOver.getAsBoolean() || rejected.contains(candidate.text()) || !cause.hasAwaitedFaults(candidate)) {
             return false;
         }
         runs++;
         Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events))
                 .flatMap(RunExecutor::complete)
-                .flatMap(result -> wanted.in(result)
+                .flatMap(result -> wanted.movedTo(position)
+                        .in(result)
                         .map(failure -> new Failing(
                                 candidate, result, failure, best.plannedFaults(), best.habits(), best.needed())))
                 .filter(failing -> !PermanentFaults.areAddedBy(failing.result(), best.result()))
@@ -125,7 +131,7 @@ final class Candidates {
 
     /** Without its planned event, such a check would demand its line after the random events instead. */
     private boolean awaitsLineAfterPlan(Failing failing) {
-        return wanted.claimIn(failing.result()).stream()
+        return failing.failure().claimIn(failing.result()).stream()
                 .anyMatch(claim -> Triggers.awaitsLineAfterPlan(
                         claim, failing.result().scenario().faults()));
     }

@@ -1,9 +1,9 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.document.Status;
-import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.Checker;
@@ -16,71 +16,83 @@ import dsim.trace.TraceEvent;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * A failed check of a run. Two runs fail alike if the same check fails on the same subject.
+ * A failed check of a run. Two runs fail alike if the same check fails in the same way on the same node. If a check objects to two nodes,
+ * such as two leaders, their order does not matter.
  *
+ * @param position of the check among the verdicts of the run, from 0
  * @param check its name
- * @param subject the node that it is about, and the type or place of an exception; if it is about none, the explanation without numbers,
- *     unless that quotes the lines of a program
- * @param role of that node at that moment, such as {@code leader}; else its group; empty if there is no node
+ * @param nodes the node that the failure is about, followed by the other nodes involved; empty if it is about no node
+ * @param detail the type or place of an exception; if the failure is about no node, the explanation without numbers, unless that quotes
+ *     the lines of a program
+ * @param role of the first node at that moment, such as {@code leader}; else its group; empty if there is no node
  * @param atNanos when the check failed
  * @param explanation why
  */
-public record Failure(String check, String subject, String role, long atNanos, String explanation)
+public record Failure(
+        int position,
+        String check,
+        ImmutableList<String> nodes,
+        String detail,
+        String role,
+        long atNanos,
+        String explanation)
         implements Serializable {
 
     /** The first check that failed; empty if none did. */
     public static Optional<Failure> of(RunResult result) {
-        return result.outcome() == Status.FAIL
-                ? result.verdicts().stream()
-                        .filter(verdict -> !verdict.holds())
-                        .min(Comparator.comparingLong(Verdict::atNanos))
-                        .map(verdict -> of(verdict, result))
-                : Optional.empty();
+        return allIn(result)
+                .filter(any -> result.outcome() == Status.FAIL)
+                .min(Comparator.comparingLong(Failure::atNanos));
     }
 
-    private static Failure of(Verdict verdict, RunResult result) {
+    private static Stream<Failure> allIn(RunResult result) {
+        return IntStream.range(0, result.verdicts().size())
+                .filter(position -> !result.verdicts().get(position).holds())
+                .mapToObj(position -> at(position, result));
+    }
+
+    private static Failure at(int position, RunResult result) {
+        Verdict verdict = result.verdicts().get(position);
+        boolean hasNode = !verdict.node().equals(TraceEvent.noNode());
+        Stream<Address> nodes =
+                hasNode ? Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()) : Stream.empty();
+        boolean quotesLines = verdict.isVerbatim()
+                && claimAt(position, result).flatMap(Checker::of).isEmpty();
+        String pattern = hasNode || quotesLines ? "" : verdict.explanation().replaceAll("\\S*\\d\\S*", "#");
         return new Failure(
+                position,
                 verdict.name(),
-                subject(verdict, result),
-                verdict.node().equals(TraceEvent.noNode()) ? "" : role(verdict.node(), verdict.atNanos(), result),
+                nodes.map(Address::host).collect(ImmutableList.toImmutableList()),
+                pattern + exception(verdict, result),
+                hasNode ? role(verdict.node(), verdict.atNanos(), result) : "",
                 verdict.atNanos(),
                 RunReport.explanation(verdict));
     }
 
-    private static String subject(Verdict verdict, RunResult result) {
-        if (verdict.cause().map(TraceEvent::subject).orElse("") instanceof ProgramObservation.Raised raised) {
-            return verdict.node().host() + " " + raised.place();
-        }
-        boolean quotesLines = verdict.isVerbatim() && !isChecker(verdict.name(), result);
-        String node = verdict.node().equals(TraceEvent.noNode())
-                ? (quotesLines ? "" : verdict.explanation()).replaceAll("\\S*\\d\\S*", "#")
-                : verdict.node().host();
-        return node
-                + result.thrown()
-                        .map(thrown -> " " + thrown.getClass().getSimpleName())
+    private static String exception(Verdict verdict, RunResult result) {
+        return verdict.cause().map(TraceEvent::subject).orElse("") instanceof ProgramObservation.Raised raised
+                ? raised.place()
+                : result.thrown()
+                        .map(thrown -> thrown.getClass().getSimpleName())
                         .orElse("");
     }
 
     /** Whether a checker of the user has found this failure in a run. */
     boolean isOfChecker(RunResult result) {
-        return isChecker(check, result);
-    }
-
-    private static boolean isChecker(String check, RunResult result) {
-        return claimNamed(check, result).flatMap(Checker::of).isPresent();
+        return claimIn(result).flatMap(Checker::of).isPresent();
     }
 
     /** The failed check as the scenario of a run states it; empty for an implicit check, such as {@code no-actor-throws}. */
     Optional<ExpectationSpec> claimIn(RunResult result) {
-        return claimNamed(check, result);
+        return claimAt(position, result);
     }
 
-    private static Optional<ExpectationSpec> claimNamed(String check, RunResult result) {
-        return result.scenario().claims().stream()
-                .filter(claim -> ExpectationText.of(claim).equals(check))
-                .findFirst();
+    private static Optional<ExpectationSpec> claimAt(int position, RunResult result) {
+        return result.scenario().claims().stream().skip(position).findFirst();
     }
 
     private static String role(Address node, long atNanos, RunResult result) {
@@ -97,11 +109,18 @@ public record Failure(String check, String subject, String role, long atNanos, S
 
     /** Finds this failure in another run; empty if that run does not have it. */
     Optional<Failure> in(RunResult other) {
-        return other.verdicts().stream()
-                .filter(verdict -> !verdict.holds()
-                        && verdict.name().equals(check)
-                        && subject(verdict, other).equals(subject))
-                .findFirst()
-                .map(verdict -> of(verdict, other));
+        return allIn(other)
+                .filter(failure -> failure.position == position && failure.detail.equals(detail))
+                .filter(failure -> involvesNodeOf(failure) && failure.involvesNodeOf(this))
+                .findFirst();
+    }
+
+    private boolean involvesNodeOf(Failure other) {
+        return other.nodes.isEmpty() || nodes.contains(other.nodes.get(0));
+    }
+
+    /** This failure in a scenario that lists its check at another position. */
+    Failure movedTo(int other) {
+        return new Failure(other, check, nodes, detail, role, atNanos, explanation);
     }
 }

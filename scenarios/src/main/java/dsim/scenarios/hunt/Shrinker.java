@@ -209,13 +209,11 @@ public final class Shrinker {
     /** The other checks have no effect on the run. */
     private void keepFailedCheck() {
         ImmutableList<Tree> checks = search.best().draft().list(EXPECT);
-        List<Tree> failed = search.best().failure().claimIn(search.best().result()).stream()
-                .map(search.best().result().scenario().claims()::indexOf)
-                .filter(position -> position < checks.size()) // the checks that every scenario has are not written
-                .map(checks::get)
-                .toList();
-        if (!checks.isEmpty()) {
-            search.fails(search.best().draft().withList(EXPECT, failed));
+        int position = search.best().failure().position();
+        if (position < checks.size()) {
+            search.failsAt(0, search.best().draft().withList(EXPECT, List.of(checks.get(position))));
+        } else if (!checks.isEmpty()) { // the checks that every scenario has follow the written ones
+            search.failsAt(position - checks.size(), search.best().draft().withList(EXPECT, List.of()));
         }
     }
 

@@ -3,6 +3,7 @@ package dsim.scenarios.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.document.Status;
 import dsim.fault.FaultSchedule;
@@ -86,7 +87,7 @@ class StormLimitsTest {
 
         assertEquals(
                 broken,
-                BrokenAssumptions.of(result, new Failure("finally successors-right", "", "", 50_000_000_000L, ""))
+                BrokenAssumptions.of(result, new Failure(0, "", ImmutableList.of(), "", "", 50_000_000_000L, ""))
                         .size());
     }
 
