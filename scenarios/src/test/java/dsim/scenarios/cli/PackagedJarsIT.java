@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
@@ -18,6 +19,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +77,43 @@ class PackagedJarsIT {
         Files.writeString(directory.resolve("hello.py"), "print('ready 7')");
 
         assertPasses("python: hello.py");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void loadTheirClassesFromTheArchiveOfTheLauncher() throws IOException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("target/dsim.classlist")), "the build has left out the list of classes");
+        assumeTrue(System.getProperty("java.vm.name").contains("Server VM"), "only HotSpot has such archives");
+
+        assertEquals("shared objects file", sourceOf(Main.class, Files.readString(Path.of("target/dsim.classlist"))));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void keepTheArchiveOfJavaIfTheLauncherCannotMakeOne() throws IOException, InterruptedException {
+        assumeTrue(System.getProperty("java.vm.info").contains("sharing"), "this Java has no archive");
+
+        assertEquals("shared objects file", sourceOf(Object.class, "java/lang/Object id: 0\njava/lang/String id: 0\n"));
+    }
+
+    /** Runs a copy of the launcher with a list of classes, and returns where Java has loaded a class from. */
+    private String sourceOf(Class<?> type, String classList) throws IOException, InterruptedException {
+        Files.copy(Path.of("target/dsim"), directory.resolve("dsim"));
+        Files.copy(Path.of("target/dsim.jar"), directory.resolve("dsim.jar"));
+        Files.writeString(directory.resolve("dsim.classlist"), classList);
+        ProcessBuilder launcher = new ProcessBuilder("sh", "dsim", "--version").directory(directory.toFile());
+        launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        launcher.environment().put("DSIM_JAVA_OPTS", "-Xlog:class+load");
+        Process process = launcher.redirectErrorStream(true).start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertEquals(0, process.waitFor(), out);
+        String prefix = " " + type.getName() + " source: ";
+        return out.lines()
+                .filter(line -> line.contains(prefix))
+                .map(line -> line.substring(line.indexOf(prefix) + prefix.length()))
+                .findFirst()
+                .orElse(out);
     }
 
     private void assertPasses(String program) throws IOException, InterruptedException {
