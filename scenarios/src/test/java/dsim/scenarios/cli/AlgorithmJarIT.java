@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarEntry;
@@ -125,6 +127,16 @@ class AlgorithmJarIT {
                                 .assertSays(ExitCode.OK);
                     }
                 });
+    }
+
+    @Test
+    void hasItsBrokenScenariosReportedByTheList() throws IOException {
+        Path broken = Files.copy(directory.resolve("broadcast.jar"), directory.resolve("broken.jar"));
+        try (FileSystem jar = FileSystems.newFileSystem(broken)) {
+            Files.writeString(jar.getPath("broadcast/broadcast-typo.yaml"), "nodes: {r: {run: nonesuch}}");
+        }
+
+        assertTrue(refused("--algorithms", "broken.jar", "list").contains("broadcast-typo.yaml"));
     }
 
     @Test
