@@ -15,6 +15,23 @@ jobs:
         with: {distribution: temurin, java-version: 17, cache: maven}
       - run: .ci/run
 
+  readme-commands:
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 21, 25]
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: mvn -q
+      - run: mvn -B verify
+
   first-command:
     strategy:
       fail-fast: false

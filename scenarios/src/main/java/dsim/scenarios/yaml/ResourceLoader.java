@@ -3,7 +3,6 @@ package dsim.scenarios.yaml;
 import com.google.common.collect.ImmutableMap;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -54,9 +53,7 @@ public interface ResourceLoader {
                     return bytes.clone();
                 }
                 onRead.accept(folder.resolve(name));
-                try (InputStream file = Files.newInputStream(folder.resolve(name))) {
-                    return file.readNBytes(MOST_BYTES + 1);
-                }
+                return FileBytes.upTo(MOST_BYTES + 1, folder.resolve(name));
             }
 
             @Override

@@ -49,11 +49,13 @@ class ReplayCommandTest {
     @ParameterizedTest
     @CsvSource({
         "here/run.json, replay pipe, 0",
+        "own.yaml, run variant.yaml, 0",
         "own.yaml, export pipe --format mermaid, 0",
         "own.yaml, diff pipe --change nodes.p.count=4, 3"
     })
     void readsARunFromAPipe(String file, String command, int exitCode) throws IOException {
         Files.writeString(directory.resolve("own.yaml"), "stop: {at: 1s}\nnodes: {p: {run: bully, count: 3}}\n");
+        Files.writeString(directory.resolve("variant.yaml"), "use: pipe\n");
         new ProcessBuilder("sh", "-c", "mkfifo pipe; echo; exec >/dev/null; cat " + file + " >pipe")
                 .directory(directory.toFile())
                 .start()

@@ -8,8 +8,8 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RecordFolder;
+import dsim.scenarios.yaml.FileBytes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,8 +110,8 @@ public final class ArgumentHints {
     }
 
     private static String beginning(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(BEGINNING), StandardCharsets.UTF_8);
+        try {
+            return new String(FileBytes.upTo(BEGINNING, file), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return ""; // the reader of scenarios reports it
         }

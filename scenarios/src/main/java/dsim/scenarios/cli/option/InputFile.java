@@ -6,6 +6,7 @@ import dsim.reports.table.SavedText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.yaml.FileBytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,11 +74,11 @@ public final class InputFile implements dsim.algorithm.InputFile {
         int most = mebibytesMax << 20;
         byte[] bytes;
         Path path = console.directory().resolve(name);
-        try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(path)) {
+        try {
             if (Files.isRegularFile(path) && Files.size(path) > most) {
                 throw tooLarge();
             }
-            bytes = in.readNBytes(most + 1);
+            bytes = name.equals("-") ? System.in.readNBytes(most + 1) : FileBytes.upTo(most + 1, path);
         } catch (OutOfMemoryError e) { // the size of a pipe is not known beforehand
             throw new UsageException(outOfMemory(name) + "; the limit is " + mebibytesMax + " MiB");
         } catch (NoSuchFileException e) {

@@ -9,10 +9,10 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.Recording;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.yaml.FileBytes;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Suggestions;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,8 +157,8 @@ public final class ScenarioSource {
     }
 
     private static boolean isRecording(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(Recording.BEGINNING.length()), StandardCharsets.UTF_8)
+        try {
+            return new String(FileBytes.upTo(Recording.BEGINNING.length(), file), StandardCharsets.UTF_8)
                     .equals(Recording.BEGINNING);
         } catch (IOException e) {
             return false; // reading the scenario reports it

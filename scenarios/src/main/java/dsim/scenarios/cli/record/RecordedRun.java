@@ -21,10 +21,10 @@ import dsim.scenarios.stored.Correction;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.StoredRecord;
 import dsim.scenarios.yaml.Diagnostic;
+import dsim.scenarios.yaml.FileBytes;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -66,8 +66,8 @@ public record RecordedRun(
         if (!Files.isRegularFile(file)) {
             return "";
         }
-        try (InputStream content = Files.newInputStream(file)) {
-            return TextFile.decodeLenient(content.readNBytes(BEGINNING_BYTES)).stripLeading();
+        try {
+            return TextFile.decodeLenient(FileBytes.upTo(BEGINNING_BYTES, file)).stripLeading();
         } catch (IOException e) {
             return "";
         }
@@ -84,11 +84,15 @@ public record RecordedRun(
     }
 
     private static byte[] content(Path file) throws IOException {
-        if (Files.size(file) > (long) MEBIBYTES_MAX << 20) {
-            throw new UsageException(
-                    "'" + file + "' has more than " + MEBIBYTES_MAX + " MiB; expected the record of a run");
+        int most = MEBIBYTES_MAX << 20;
+        if (Files.size(file) <= most) { // the size of a pipe shows only when it is read
+            byte[] content = FileBytes.upTo(most + 1, file);
+            if (content.length <= most) {
+                return content;
+            }
         }
-        return Files.readAllBytes(file);
+        throw new UsageException(
+                "'" + file + "' has more than " + MEBIBYTES_MAX + " MiB; expected the record of a run");
     }
 
     /** The first half of {@link #read}, which tells who wrote the record. */

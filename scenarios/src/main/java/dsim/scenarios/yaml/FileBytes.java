@@ -1,0 +1,21 @@
+package dsim.scenarios.yaml;
+
+import com.google.common.io.ByteStreams;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads a file that the user has named, and that may therefore be a pipe. */
+public final class FileBytes {
+
+    private FileBytes() {}
+
+    /** The content of a file, or its first bytes if it is longer than a limit. */
+    public static byte[] upTo(int limit, Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            // In JDK 21, the stream's own readNBytes and readAllBytes ask for its position, which a pipe lacks.
+            return ByteStreams.toByteArray(ByteStreams.limit(in, limit));
+        }
+    }
+}
