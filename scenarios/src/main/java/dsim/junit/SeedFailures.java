@@ -98,9 +98,25 @@ final class SeedFailures {
                     "vacuous: " + outcomes.lack().orElse(outcomes.counted() == 0 ? outcomes.leftOutSentence() : count)
                             + firstVacuous);
         } else if (outcomes.passed() < withoutFailure.size()) {
-            context.publishReportEntry("evidence", count);
-            System.out.println(name("#") + ": " + count); // Maven does not show report entries
+            publish("evidence", count);
         }
+    }
+
+    /** Throws an {@link AssertionError} unless the plan meets its deadlines without the random faults. */
+    void requirePlan(Seed seed) {
+        scenario.flatMap(tested -> tested.runPlan(seed)).ifPresent(objection -> {
+            throw new AssertionError(objection.sentence() + "\nreplay: " + replay(seed));
+        });
+    }
+
+    void reportUntested() {
+        scenario.flatMap(tested -> tested.untested().sentence("write 'kinds: []' in 'chaos'"))
+                .ifPresent(line -> publish("untested", line));
+    }
+
+    private void publish(String key, String line) {
+        context.publishReportEntry(key, line);
+        System.out.println(name("#") + ": " + line); // Maven does not show report entries
     }
 
     private String replay(Seed seed) {

@@ -2,6 +2,7 @@ package dsim.junit;
 
 import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
+import dsim.scenarios.cli.console.Invocation;
 import dsim.scenarios.run.RunResult;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -122,7 +123,9 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
                     failures.add(seed, e);
                 }
             }
+            failures.reportUntested();
             failures.throwIfAny();
+            failures.requirePlan(seeds.get(0));
         }
 
         private static void invoke(ReflectiveInvocationContext<Method> call, Seed seed, Optional<RunResult> result)

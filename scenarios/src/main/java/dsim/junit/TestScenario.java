@@ -7,6 +7,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.hunt.Aim;
 import dsim.scenarios.hunt.Variations;
 import dsim.scenarios.model.Scenario;
@@ -15,6 +16,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.trace.TraceSink;
 import java.io.FileNotFoundException;
@@ -32,7 +34,13 @@ import java.util.stream.Collectors;
  * @param draft the same for editing
  * @param varies whether its programs vary as in a hunt
  */
-record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, boolean varies) {
+record TestScenario(
+        Scenario scenario,
+        String definition,
+        ScenarioDraft draft,
+        boolean varies,
+        Optional<PlanAlone> plan,
+        Untested untested) {
 
     /**
      * Reads a scenario.
@@ -67,17 +75,26 @@ record TestScenario(Scenario scenario, String definition, ScenarioDraft draft, b
                 hasPrograms ? draft.compile().orElseThrow() : reading.orThrow(),
                 hasPrograms ? draft.text() : reading.definition().orElseThrow(),
                 draft,
-                varies && hasPrograms);
+                varies && hasPrograms,
+                PlanAlone.of(reading),
+                PlanAlone.untestedIn(reading));
     }
 
     /** Runs it, until the thread is interrupted at most. */
     RunResult run(Seed seed) {
-        TraceSink interruption = event -> {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new RunStoppedException("the test was interrupted");
-            }
-        };
+        TraceSink interruption = event -> stopIfInterrupted();
         return ScenarioRun.of(withSeed(seed, interruption), plannedFaults(), interruption);
+    }
+
+    /** Runs the plan without the random faults, if they move its deadlines. */
+    Optional<PlanAlone.Objection> runPlan(Seed seed) {
+        return plan.flatMap(alone -> alone.run(seed, Optional.empty(), event -> stopIfInterrupted()));
+    }
+
+    private static void stopIfInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new RunStoppedException("the test was interrupted");
+        }
     }
 
     int plannedFaults() {

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class Eventually implements Expectation {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final String MOVED = "the random faults moved the deadline into a planned fault";
+    private static final String IF_MOVED =
+            "Change the end of the random faults with 'chaos.to', or demand a recovery with 'after: calm'";
 
     private final String name;
     private final Condition condition;
@@ -48,7 +51,9 @@ public final class Eventually implements Expectation {
     private BiPredicate<Long, Long> staysDisturbed = (trigger, end) -> false;
 
     /** The beginning of the oldest disturbed deadline that has expired, and that the condition has not met since. */
-    private OptionalLong extended = OptionalLong.empty();
+    private OptionalLong overdue = OptionalLong.empty();
+
+    private boolean hasUnjudgedMiss;
 
     private long nowNanos;
     private boolean hasBegun;
@@ -105,8 +110,9 @@ public final class Eventually implements Expectation {
             fromNanos = Math.max(fromNanos, overAtNanos);
             hasBegun = false;
             pending.clear();
-            extended = OptionalLong.empty();
+            overdue = OptionalLong.empty();
             triggers = 0;
+            hasUnjudgedMiss = false;
             met = 0;
             longestNanos = -1;
             worst = null;
@@ -121,9 +127,9 @@ public final class Eventually implements Expectation {
      * Lets no deadline begin before the random faults are over. Call this before the first event.
      *
      * @param isDisturbed gets the times of a trigger and of its expired deadline, and says whether the deadline was moved into other
-     *     faults. The condition then has time until the end of the run
-     * @param staysDisturbed gets the times of that trigger and of the end of the run, and says whether the other faults have left the
-     *     condition no fair chance. The check is then vacuous
+     *     faults. The miss is then not judged, and the check cannot pass
+     * @param staysDisturbed is asked if the condition has not held since such a miss. It gets the times of the trigger and of the end of
+     *     the run, and says whether the other faults excuse that too. Otherwise the check fails
      */
     public void moveDeadlines(
             long overAtNanos, BiPredicate<Long, Long> isDisturbed, BiPredicate<Long, Long> staysDisturbed) {
@@ -174,23 +180,21 @@ public final class Eventually implements Expectation {
             }
             triggered(event.timeNanos());
         }
-        if ((!pending.isEmpty() || extended.isPresent())
-                && STATE_CHANGES.contains(event.kind())
-                && !condition.holds()) {
+        if ((!pending.isEmpty() || overdue.isPresent()) && STATE_CHANGES.contains(event.kind()) && !condition.holds()) {
             keepCause(event);
         }
     }
 
     /** Evaluates the condition after all events of an instant. */
     private void evaluate() {
-        if (extended.isPresent() && condition.holds()) {
-            resumeExtended();
+        if (overdue.isPresent() && condition.holds()) {
+            overdue = OptionalLong.empty();
         }
         if (pending.isEmpty() || !condition.holds()) {
             return;
         }
         if (condition.isVacuous()) {
-            if (!leavesOutNodes()
+            if (!isIncomplete()
                     && (!after.isStartOfRun() || hasDeadlineFromCalm())
                     && (trivial == null || trivial.atNanos() < pending.getLast())) {
                 trivial = undecided(nowNanos);
@@ -207,17 +211,16 @@ public final class Eventually implements Expectation {
         explanation = "";
     }
 
-    private void resumeExtended() {
-        pending.addFirst(extended.getAsLong());
-        extended = OptionalLong.empty();
-    }
-
     private Verdict undecided(long atNanos) {
         return Verdict.of(name, condition, true, 0, atNanos, condition.explanation(), Optional.empty());
     }
 
-    private boolean leavesOutNodes() {
-        return condition.judged().filter(judged -> !judged.leftOut().isEmpty()).isPresent();
+    /** Whether a vacuous condition had something to judge, but has left out a node or could not decide. */
+    private boolean isIncomplete() {
+        return condition
+                .judged()
+                .filter(judged -> judged.count() > 0 || !judged.leftOut().isEmpty())
+                .isPresent();
     }
 
     @Override
@@ -263,9 +266,10 @@ public final class Eventually implements Expectation {
     private void checkDeadline(long nowNanos) {
         while (missed == null && !pending.isEmpty() && nowNanos - pending.getFirst() > withinNanos) {
             long since = pending.getFirst();
-            if (isDisturbed.test(triggerOf(since), since + withinNanos)) {
+            if (!condition.isVacuous() && isDisturbed.test(triggerOf(since), since + withinNanos)) {
                 pending.removeFirst();
-                extended = OptionalLong.of(extended.orElse(since));
+                overdue = OptionalLong.of(overdue.orElse(since));
+                hasUnjudgedMiss = true;
             } else {
                 expire(since + withinNanos);
             }
@@ -282,7 +286,7 @@ public final class Eventually implements Expectation {
         long since = pending.removeFirst();
         if (condition.isVacuous()) {
             open = undecided(atNanos);
-            incomplete = leavesOutNodes() ? open : incomplete;
+            incomplete = isIncomplete() ? open : incomplete;
         } else if (trivial != null && trivial.atNanos() >= since) {
             open = trivial;
         } else {
@@ -317,16 +321,12 @@ public final class Eventually implements Expectation {
         beginCalm(endNanos);
         evaluate();
         checkDeadline(endNanos + 1); // nothing can become true after the end
-        if (missed == null && extended.isPresent()) {
-            if (staysDisturbed.test(triggerOf(extended.getAsLong()), endNanos)) {
-                return untested(
-                                endNanos,
-                                "the random faults moved the deadline into a planned fault that did not end in time, and "
-                                        + condition.explanation())
-                        .advising(
-                                "End the random faults earlier with 'chaos.to', or demand a recovery with 'after: calm'");
+        if (missed == null && overdue.isPresent()) {
+            if (staysDisturbed.test(triggerOf(overdue.getAsLong()), endNanos)) {
+                return untested(endNanos, MOVED + ", and at the end, " + condition.explanation())
+                        .advising(IF_MOVED);
             }
-            resumeExtended();
+            pending.addFirst(overdue.getAsLong());
             expire(endNanos);
         }
         while (missed == null && !pending.isEmpty() && withinNanos == Long.MAX_VALUE) {
@@ -340,6 +340,14 @@ public final class Eventually implements Expectation {
             String deadline = met == 0 ? "the deadline" : "the last deadline";
             return untested(endNanos, "the run ended before " + deadline + ", and " + condition.explanation())
                     .advising(runUntilDeadlineOf(pending.getLast()));
+        } else if (hasUnjudgedMiss) {
+            return Verdict.of(
+                            name,
+                            true,
+                            new Judged(0, "deadline"),
+                            endNanos,
+                            MOVED + ", and the nodes recovered only later")
+                    .advising(IF_MOVED);
         } else if (worst != null) {
             return passed(worst, endNanos);
         } else if (open != null) {

@@ -3,6 +3,7 @@ package dsim.sim;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.check.Condition;
+import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Optional;
@@ -52,8 +53,9 @@ final class FaultCondition implements TraceSink {
         return false;
     }
 
+    /** A condition that has examined enough starts its fault even if a check would doubt it, as with an ambiguous id. */
     private boolean holds() {
-        return condition.holds() && !condition.isVacuous();
+        return condition.holds() && !condition.judged().map(Judged::isVacuous).orElseGet(condition::isVacuous);
     }
 
     /**

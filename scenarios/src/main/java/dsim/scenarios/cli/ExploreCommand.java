@@ -19,6 +19,7 @@ import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.explore.Bounds;
 import dsim.scenarios.explore.Deviation;
 import dsim.scenarios.explore.Exploration;
@@ -127,7 +128,7 @@ final class ExploreCommand implements Callable<Integer> {
                                     first.draft(),
                                     first.failure())
                             .shrink(() -> first, interruption));
-            Document document = reading.setAside()
+            Document document = Untested.of(reading.setAside())
                     .addTo(new ExplorationReport(exploration, result)
                             .document(
                                     failure.map(FailureFiles.Written::sections).orElse(ImmutableList.of()),

@@ -3,6 +3,8 @@ package dsim.scenarios.cli;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.document.Document;
 import dsim.document.Numbers;
@@ -20,6 +22,7 @@ import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.roster.ClassList;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.grade.GradeReport;
 import dsim.scenarios.grade.Grading;
 import dsim.scenarios.grade.Mark;
@@ -31,6 +34,7 @@ import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.trial.Journal;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.WorkerPool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -168,7 +172,8 @@ final class GradeCommand implements Callable<Integer> {
                     all,
                     Sets.difference(wanted, fair),
                     Stream.concat(ofSolution.stream(), marks.stream()));
-            Document document = report.ofClass(marks, students.size(), ImmutableMap.of());
+            Document document =
+                    completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks, range.firstSeed());
             files.print(console, document);
             Map<String, String> links = new HashMap<>();
             files.page().ifPresent(page -> {
@@ -183,7 +188,7 @@ final class GradeCommand implements Callable<Integer> {
                     links.put(each.student(), each.name());
                 }
             });
-            files.write(report.ofClass(marks, students.size(), links));
+            files.write(completed(report.ofClass(marks, students.size(), links), marks, range.firstSeed()));
             if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
                 throw new UsageException(
                         "the marks are incomplete, because a program has neither answered nor computed."
@@ -194,6 +199,28 @@ final class GradeCommand implements Callable<Integer> {
             throw new UsageException(
                     place.path() + " cannot be written: " + IoErrors.of(Objects.requireNonNull(e.getCause())));
         }
+    }
+
+    /** Adds what was not tested, and the command that repeats the runs without random faults if a student has not passed them. */
+    private Document completed(Document report, List<Mark> marks, Seed seed) {
+        Untested untested =
+                marks.stream().map(mark -> mark.submission().untested()).reduce(Untested.NOTHING, Untested::and);
+        return untested.addTo(report, search.wayToAllKinds())
+                .withNext(marks.stream()
+                        .filter(mark -> !mark.ofPlan().isEmpty())
+                        .limit(1)
+                        .map(mark -> again(mark.submission().plan().orElseThrow(), seed))
+                        .toList());
+    }
+
+    private dsim.document.Command again(PlanAlone plan, Seed seed) {
+        List<String> words = Lists.newArrayList("grade", file);
+        folders.forEach(folder -> words.add(folder.toString()));
+        reference.ifPresent(folder -> words.addAll(List.of("--reference", folder.toString())));
+        classList.ifPresent(list -> words.addAll(List.of("--class", list)));
+        Iterables.concat(set.values(), plan.settings()).forEach(setting -> words.addAll(List.of("--set", setting)));
+        words.addAll(List.of("--seeds", seed.toString(), "--no-variations"));
+        return console.call().with(ImmutableList.copyOf(words));
     }
 
     /** The variations that the teacher's solution passes with. */

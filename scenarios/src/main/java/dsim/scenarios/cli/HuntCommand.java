@@ -1,9 +1,12 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Section;
 import dsim.document.Status;
+import dsim.random.Seed;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -30,6 +33,8 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.SwitchScopes;
+import dsim.scenarios.trial.LocalExecutor;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,12 +122,50 @@ final class HuntCommand implements Callable<Integer> {
                         seedSearch::status,
                         () -> seedSearch.run(runs, isOver, console.isWatched() ? () -> {} : tenths::step));
             }
-            Document document =
-                    reading.setAside().addTo(report(seedSearch, draft, reading.setAside(), stages, interruption));
+            Document ofSeeds = failureAsWritten(seedSearch, reading, stages, interruption)
+                    .orElseGet(() -> report(seedSearch, draft, reading.setAside(), stages, interruption));
+            Document document = PlanAlone.untestedIn(reading)
+                    .addTo(withPlan(ofSeeds, reading, range.firstSeed(), stages, interruption), search.wayToAllKinds());
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
+    }
+
+    /** A hunt of one seed is the way to shrink a run that has failed, but variations may hide that failure. */
+    private Optional<Document> failureAsWritten(
+            SeedSearch varied, ParseResult reading, Stages stages, Interruption interruption) {
+        Hunt hunt = varied.result().hunt();
+        if (hunt.seeds() > 1
+                || !hunt.isAimed()
+                || varied.result().firstFailing().isPresent()) {
+            return Optional.empty();
+        }
+        ScenarioDraft draft = reading.draft().orElseThrow();
+        SeedSearch plain = new SeedSearch(new Hunt(reading.orThrow(), draft.text(), hunt.firstSeed(), 1, false, false));
+        stages.run(
+                () -> "trying the seed as written",
+                () -> plain.run(new LocalExecutor(1, interruption), interruption::isWanted, () -> {}));
+        return plain.result()
+                .firstFailing()
+                .map(seed -> report(plain, draft, reading.setAside(), stages, interruption)
+                        .with(Answer.of("Seed " + seed + " fails only without variations.")));
+    }
+
+    /** Runs the plan without the random faults, unless the hunt has failed already. */
+    private Document withPlan(
+            Document report, ParseResult reading, Seed seed, Stages stages, Interruption interruption) {
+        List<String> run = Lists.newArrayList("run", options.nameOrFile());
+        options.set().forEach(given -> run.addAll(List.of("--set", given)));
+        return PlanAlone.of(reading)
+                .filter(plan -> report.status() != Status.FAIL && !interruption.isWanted())
+                .flatMap(plan -> stages.call(
+                        () -> "running the plan without random faults",
+                        () -> plan.run(seed, Optional.empty(), interruption)))
+                .flatMap(Function.identity())
+                .filter(objection -> objection.status() != report.status())
+                .map(objection -> objection.addTo(report, console.call().with(ImmutableList.copyOf(run))))
+                .orElse(report);
     }
 
     /** Writes the first failing or open scenario, and makes the further runs that the report needs. */

@@ -26,7 +26,7 @@ import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
-import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
@@ -178,11 +178,11 @@ final class RunCommand implements Callable<Integer> {
                 : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
         List<String> warnings = Lists.transform(reading.warnings(), Diagnostic::sentence);
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
-        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, reading.setAside());
+        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, Untested.of(reading));
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {
-            files.write(reading.setAside()
+            files.write(Untested.of(reading)
                     .addTo(report(result, timeline, warnings)
                             .diagram(recorder.map(recorded ->
                                     recorded.diagram(result, again -> ScenarioRun.of(scenario, again, interruption))))
@@ -217,14 +217,14 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
-    private void print(RunReport report, Kept kept, RunResult result, SetAside setAside) {
+    private void print(RunReport report, Kept kept, RunResult result, Untested untested) {
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
                                 .map(directory -> ProgramConsent.replay(directory, result.scenario()))
                                 .orElseGet(this::again)));
         Suspect.of(result).ifPresent(node -> report.next(console.call().with(again("--debug", node))));
-        Document document = setAside.addTo(report.document());
+        Document document = untested.addTo(report.document());
         if (files.isJson()) {
             files.print(console, document);
             if (kept.failure().isPresent()) {

@@ -52,6 +52,14 @@ final class SearchOptions {
         return storm ? "chaos.kinds=" + kinds : "chaos={kinds: " + kinds + "}";
     }
 
+    /** Says how to get all kinds of faults into a storm. Without {@code --storm}, {@code --faults} would replace the storm of the file. */
+    String wayToAllKinds() {
+        if (faults.isPresent()) {
+            return "add --set 'chaos.kinds=[]'";
+        }
+        return storm ? "add --faults all" : "add --storm --faults all";
+    }
+
     /** Whether programs vary, and random faults aim at their messages. */
     boolean varies() {
         return !noVariations;

@@ -11,6 +11,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ProgramPaths;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.grade.StudentFiles;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.model.Scenario;
@@ -146,7 +147,9 @@ final class StudentFolders {
             console.report("with the values that the class list gives " + student + ":");
         }
         Scenario scenario = source.valid(reading).orThrow();
-        reading.setAside().sentence().ifPresent(line -> console.report(student + ": " + line));
+        if (!list.of(student).isEmpty()) { // the report of the class does not say whose row has set a check aside
+            Untested.of(reading.setAside()).sentence().ifPresent(line -> console.report(student + ": " + line));
+        }
         if (!scenario.hasPrograms()) {
             throw new UsageException(
                     "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");

@@ -3,9 +3,12 @@ package dsim.scenarios.cli;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Document;
+import dsim.document.Status;
+import dsim.random.Seed;
 import dsim.reports.print.MarkdownPrinter;
 import dsim.reports.stats.StopRule;
 import dsim.scenarios.cli.console.Console;
@@ -23,7 +26,7 @@ import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
-import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
@@ -34,6 +37,7 @@ import dsim.scenarios.study.SweepReport;
 import dsim.scenarios.study.SweepResult;
 import dsim.scenarios.study.SweepRun;
 import dsim.scenarios.trial.Journal;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.trial.SeedList;
 import dsim.scenarios.yaml.ValueList;
@@ -109,8 +113,11 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--md", description = "Prints the tables as Markdown and nothing else.")
     private boolean markdown;
 
-    /** The checks that are set aside at any point of the grid. */
-    private SetAside setAside = SetAside.NONE;
+    /** What is left untested at any point of the grid. */
+    private Untested untested = Untested.NOTHING;
+
+    /** The plans that also have to run without random faults, by the values of their points. */
+    private final Map<ImmutableMap<String, String>, PlanAlone> plansAlone = new LinkedHashMap<>();
 
     SweepCommand(Console console) {
         this.console = console;
@@ -139,14 +146,19 @@ final class SweepCommand implements Callable<Integer> {
                     + ManyRunsOptions.RUNS_MAX + " runs");
         }
         ImmutableList.Builder<SweepPoint> points = ImmutableList.builder();
-        Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
+        Optional<Duration> end = end();
         for (ImmutableMap<String, String> values : grid) {
             ParseResult reading = source.valid(options.nameOrFile(), overrides(values));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
-            setAside = setAside.and(reading.setAside());
+            untested = untested.and(PlanAlone.untestedIn(reading));
+            PlanAlone.of(reading).ifPresent(alone -> plansAlone.put(values, alone));
             points.add(new SweepPoint(values, there, reading.definition().orElseThrow()));
         }
         return new SweepPlan(points.build(), all, target(scenario, all.size()));
+    }
+
+    private Optional<Duration> end() {
+        return until.map(text -> OptionValues.duration("--until", text));
     }
 
     /** The overrides for one point. The seed of the file is ignored, since the sweep sets its own. */
@@ -289,23 +301,44 @@ final class SweepCommand implements Callable<Integer> {
             } catch (UncheckedIOException e) {
                 throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
-            print(
-                    new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again),
-                    result,
-                    path);
-            return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(result.outcome());
+            SweepReport report =
+                    new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again);
+            Document document =
+                    untested.addTo(withPlans(report.document(), plan.seeds().get(0), interruption));
+            print(document, result, path);
+            return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
     }
 
-    private void print(SweepReport report, SweepResult result, Path path) {
-        Document document = setAside.addTo(report.document());
+    /** Runs the plan of each point without the random faults, until the sweep has failed. */
+    private Document withPlans(Document report, Seed seed, Interruption interruption) {
+        Document worst = report;
+        for (Map.Entry<ImmutableMap<String, String>, PlanAlone> point : plansAlone.entrySet()) {
+            Status soFar = worst.status();
+            if (soFar == Status.FAIL || interruption.isWanted()) {
+                break;
+            }
+            ImmutableList.Builder<String> values = ImmutableList.builder();
+            point.getKey().forEach((path, value) -> values.add("--set", path + "=" + value));
+            worst = point.getValue()
+                    .run(seed, end(), interruption)
+                    .filter(objection -> objection.status() != soFar)
+                    .map(objection -> objection.addTo(report, again(values.build())))
+                    .orElse(worst);
+        }
+        return worst;
+    }
+
+    private void print(Document document, SweepResult result, Path path) {
         if (markdown) {
             console.out().print(MarkdownPrinter.print(document));
         } else {
             options.files().print(console, document);
         }
         if (result.isComplete()) {
-            options.files().write(document.withNext(List.of(console.call().with(arguments()))));
+            options.files()
+                    .write(document.withNext(Iterables.concat(
+                            document.next(), List.of(console.call().with(arguments())))));
         } else {
             console.report("interrupted; finished runs are kept in " + path + "; run the same command to continue"
                     + (options.files().isAsked() ? "; no report was written" : ""));

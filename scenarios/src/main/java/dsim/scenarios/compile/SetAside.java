@@ -2,12 +2,8 @@ package dsim.scenarios.compile;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
-import dsim.document.Answer;
-import dsim.document.Document;
-import dsim.document.Value;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
@@ -25,7 +21,6 @@ public record SetAside(ImmutableSet<String> checks) {
     public static final SetAside NONE = new SetAside(ImmutableSet.of());
 
     private static final String EXPECT = "expect";
-    private static final int NAMED_MAX = 2;
 
     /** The keys that describe the simulated system. A check that holds as written must hold with any seed. */
     private static final ImmutableList<String> OF_SYSTEM =
@@ -46,12 +41,18 @@ public record SetAside(ImmutableSet<String> checks) {
         List<String> before =
                 written.mappingsIn(EXPECT).values().stream().map(FlowText::of).toList();
         List<Tree.Mapping> removed = changed.mappingsIn(EXPECT).values().stream()
-                .filter(check -> Ascii.equalsIgnoreCase(check.text(KEY).orElse(""), "true"))
+                .filter(SetAside::isMarked)
                 .filter(check -> before.contains(FlowText.of(check)))
                 .toList();
         checks.items().removeAll(removed);
         return new SetAside(
                 removed.stream().flatMap(check -> name(check).stream()).collect(ImmutableSet.toImmutableSet()));
+    }
+
+    /** Whether an entry of {@code expect} holds only as written. */
+    public static boolean isMarked(Tree check) {
+        return check instanceof Tree.Mapping keys
+                && Ascii.equalsIgnoreCase(keys.text(KEY).orElse(""), "true");
     }
 
     /** The name includes the deadline, because another check may still demand the same condition without a deadline. */
@@ -65,23 +66,5 @@ public record SetAside(ImmutableSet<String> checks) {
 
     public SetAside and(SetAside other) {
         return new SetAside(Sets.union(checks, other.checks).immutableCopy());
-    }
-
-    /** The line for a report; empty if no check was set aside. */
-    public Optional<String> sentence() {
-        String named = String.join(", ", checks.asList().subList(0, Math.min(NAMED_MAX, checks.size())));
-        return checks.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Set aside, because the scenario was changed: " + named
-                        + (checks.size() > NAMED_MAX ? " and " + (checks.size() - NAMED_MAX) + " more." : "."));
-    }
-
-    /** Adds the line and the JSON field {@code setAside} to a report, if any check was set aside. */
-    public Document addTo(Document report) {
-        return sentence()
-                .map(line -> report.with(
-                                new Value.Fields(() -> ImmutableMap.of("setAside", checks.asList())).asSection())
-                        .with(Answer.of(line)))
-                .orElse(report);
     }
 }

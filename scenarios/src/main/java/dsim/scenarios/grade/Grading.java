@@ -89,15 +89,32 @@ public final class Grading {
             if (mark.result() != Mark.Result.PASSED && !variations.isEmpty() && mayHavePoints(mark)) {
                 Mark plain = hunt(submission, ImmutableSet.of(), plan.seeds());
                 if (plain.hasPoints()) {
-                    return Optional.of(worsening(plain, mark).map(plain::with).orElse(plain));
+                    return Optional.of(
+                            withPlan(worsening(plain, mark).map(plain::with).orElse(plain)));
                 }
             }
-            return Optional.of(explained(mark));
+            return Optional.of(withPlan(explained(mark)));
         } catch (StalledException e) {
             return Optional.of(Mark.of(submission, variations, List.of(), Optional.of(e)));
         } catch (RunStoppedException e) {
             return Optional.empty();
         }
+    }
+
+    /** Adds the result of one run without random faults, unless the student's program could not finish its seeds. */
+    private Mark withPlan(Mark mark) {
+        return mark.submission()
+                .plan()
+                .filter(any -> !mark.runs().isEmpty()
+                        && mark.obstacle().isEmpty()
+                        && mark.runs().stream().noneMatch(GradedRun::isLast))
+                .map(alone -> mark.withPlan(CheckResult.ofPlan(
+                        alone,
+                        hunt(
+                                mark.submission().in(alone),
+                                ImmutableSet.of(),
+                                plan.seeds().subList(0, 1)))))
+                .orElse(mark);
     }
 
     /** A checker names no duties in a run that a variation has cut short. */
@@ -169,7 +186,7 @@ public final class Grading {
                         needed.isEmpty() ? ImmutableSet.of() : without(mark.variations(), needed),
                         plan.seeds());
             }
-            return Optional.of(mark);
+            return Optional.of(withPlan(mark));
         } catch (RunStoppedException e) {
             return Optional.empty();
         }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param obstacle why the next run had no result
  * @param need the variations without which the first failing or untested seed passes
  * @param varied what only a variation shows, where there are points; the runs then have no variations
+ * @param ofPlan the deadlines that have not passed in the run without random faults
  */
 public record Mark(
         Submission submission,
@@ -35,7 +36,8 @@ public record Mark(
         ImmutableList<GradedRun> runs,
         Optional<ProgramException> obstacle,
         Optional<Need> need,
-        Optional<Varied> varied) {
+        Optional<Varied> varied,
+        ImmutableList<CheckResult> ofPlan) {
 
     static final String NO_FAULT_HIT = "no random fault had an effect";
 
@@ -82,11 +84,13 @@ public record Mark(
         NOT_STARTED(Result.OPEN, "did not start"),
         ENDLESS(Result.FAILED, "endless loop"),
         FAILED_CHECK(Result.FAILED, "failed check"),
+        FAILED_PLAN(Result.FAILED, "failed check"),
         NO_RESULT(Result.OPEN, "no result"),
         TEACHERS_PROGRAM(Result.OPEN, "the teacher's program failed"),
         OTHER_WORDING(Result.OPEN, "other wording or no output"),
         LEFT_OPEN(Result.OPEN, "the checker cannot tell"),
         UNTESTED(Result.OPEN, "nothing tested"),
+        UNTESTED_PLAN(Result.OPEN, "nothing tested"),
         VARIED(Result.OPEN, "only with a variation");
 
         private final Result result;
@@ -120,7 +124,13 @@ public record Mark(
             List<GradedRun> runs,
             Optional<ProgramException> obstacle) {
         return new Mark(
-                submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty(), Optional.empty());
+                submission,
+                variations,
+                ImmutableList.copyOf(runs),
+                obstacle,
+                Optional.empty(),
+                Optional.empty(),
+                ImmutableList.of());
     }
 
     /** The first reason that applies. */
@@ -133,15 +143,24 @@ public record Mark(
                 .or(() -> first(Kind.NOT_STARTED, run -> run.cause(GradedRun.Note.NOT_STARTED)))
                 .or(() -> first(Kind.ENDLESS, run -> run.failure(ScenarioRun.WITHIN_LIMITS)))
                 .or(() -> first(Kind.FAILED_CHECK, run -> failure(run, hasOtherWording)))
+                .or(() -> firstOfPlan(Kind.FAILED_PLAN, Status.FAIL))
                 .or(() -> obstacle.map(
                         cause -> new Finding(kindOf(cause), runs.size(), String.valueOf(cause.getMessage()))))
                 .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
                 .or(() -> outcomes().verdict(Outcomes.Demand.EVERY_RUN) == Status.PASS
                         ? Optional.empty()
                         : Optional.of(whyOpen(hasOtherWording)))
+                .or(() -> firstOfPlan(Kind.UNTESTED_PLAN, Status.VACUOUS))
                 .or(() -> varied.map(each -> new Finding(Kind.VARIED, each.finding.run, each.finding.observed)))
                 .or(() -> first(Kind.PASSED, Mark::exit))
                 .orElse(new Finding(Kind.PASSED, 0, ""));
+    }
+
+    private Optional<Finding> firstOfPlan(Kind kind, Status status) {
+        return ofPlan.stream()
+                .filter(check -> check.status() == status)
+                .findFirst()
+                .map(check -> new Finding(kind, 0, check.name() + ": " + check.says()));
     }
 
     private Outcomes outcomes() {
@@ -241,8 +260,9 @@ public record Mark(
 
     /** The names of the duties, and of the checks without duties, that have failed with any seed. */
     ImmutableMap<Duty.Id, String> checks() {
-        return failedRuns().stream()
-                .flatMap(run -> failedIn(run).stream())
+        return Stream.concat(
+                        failedRuns().stream().flatMap(run -> failedIn(run).stream()),
+                        ofPlan.stream().filter(check -> check.status() == Status.FAIL))
                 .collect(ImmutableMap.toImmutableMap(CheckResult::id, CheckResult::name, (first, later) -> first));
     }
 
@@ -262,10 +282,14 @@ public record Mark(
     }
 
     Mark needing(Need variationsOfFailure) {
-        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure), varied);
+        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure), varied, ofPlan);
     }
 
     Mark with(Varied worse) {
-        return new Mark(submission, variations, runs, obstacle, need, Optional.of(worse));
+        return new Mark(submission, variations, runs, obstacle, need, Optional.of(worse), ofPlan);
+    }
+
+    Mark withPlan(ImmutableList<CheckResult> unpassed) {
+        return new Mark(submission, variations, runs, obstacle, need, varied, unpassed);
     }
 }

@@ -9,6 +9,7 @@ import dsim.document.Status;
 import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.hunt.Variations;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -16,6 +17,7 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;
 import java.math.BigDecimal;
@@ -32,6 +34,7 @@ import java.util.Set;
  * @param checkers the files of the checkers, by their position in the scenario
  * @param cells the student's other cells in the class list
  * @param lack the files that are missing, if any
+ * @param plan the scenario without its random faults, if they move its deadlines
  */
 public record Submission(
         String student,
@@ -42,7 +45,9 @@ public record Submission(
         ImmutableMap<Integer, Duty> checksWithPoints,
         ImmutableMap<Integer, String> checkers,
         ImmutableMap<String, String> cells,
-        Optional<Lack> lack) {
+        Optional<Lack> lack,
+        Optional<PlanAlone> plan,
+        Untested untested) {
 
     /**
      * Files that a folder lacks.
@@ -75,14 +80,42 @@ public record Submission(
                 checksWithPoints(draft, scenario),
                 checkers(scenario),
                 cells,
-                lack);
+                lack,
+                PlanAlone.of(reading),
+                PlanAlone.untestedIn(reading));
     }
 
     /** A student of the class list who has the same scenario as this one, but no folder. */
     public Submission withoutFolder(String absent, ImmutableMap<String, String> ownCells) {
         Lack none = new Lack("the class list names this student, but no folder has that name", Mark.Kind.NO_FOLDER);
         return new Submission(
-                absent, "", draft, groups, teachers, checksWithPoints, checkers, ownCells, Optional.of(none));
+                absent,
+                "",
+                draft,
+                groups,
+                teachers,
+                checksWithPoints,
+                checkers,
+                ownCells,
+                Optional.of(none),
+                plan,
+                untested);
+    }
+
+    /** The same work in the scenario without random faults, in which nothing has points. */
+    Submission in(PlanAlone alone) {
+        return new Submission(
+                student,
+                folder,
+                alone.draft(),
+                groups,
+                teachers,
+                ImmutableMap.of(),
+                ImmutableMap.of(),
+                cells,
+                lack,
+                Optional.empty(),
+                untested);
     }
 
     public boolean hasFolder() {

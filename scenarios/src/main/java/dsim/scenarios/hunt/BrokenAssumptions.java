@@ -2,14 +2,13 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Tolerance;
 import dsim.document.Numbers;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
-import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
+import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.compile.Assumptions;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.run.RunResult;
@@ -17,10 +16,7 @@ import dsim.scenarios.schema.Quantity;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Finds the assumptions of algorithms that the faults of a run have broken before a check failed. */
@@ -28,15 +24,14 @@ final class BrokenAssumptions {
 
     private final Assumptions assumptions;
     private final List<ExpectationSpec> failed;
-    private final List<FaultReport.Line> faults;
+    private final List<FaultPeriod> faults;
     private final ImmutableSet<Address> nodes;
 
     private BrokenAssumptions(Assumptions assumptions, RunResult result, Failure failure) {
         this.assumptions = assumptions;
         this.failed = failure.claimIn(result).stream().toList();
-        this.faults = result.ledger().lines().stream()
-                .filter(fault -> fault.firedAtNanos().orElse(Long.MAX_VALUE) <= failure.atNanos())
-                .sorted(Comparator.comparingLong(BrokenAssumptions::begin))
+        this.faults = FaultPeriod.in(result.ledger()).stream()
+                .filter(fault -> fault.line().firedAtNanos().orElse(Long.MAX_VALUE) <= failure.atNanos())
                 .toList();
         this.nodes = result.scenario().groupsThatRun(assumptions.group().algorithm()).stream()
                 .flatMap(group -> group.addresses().stream())
@@ -54,8 +49,8 @@ final class BrokenAssumptions {
         return broken.build();
     }
 
-    private Optional<String> brokenBy(FaultReport.Line fault) {
-        FaultKind kind = FaultWords.general(fault.entry().fault().kind());
+    private Optional<String> brokenBy(FaultPeriod fault) {
+        FaultKind kind = FaultWords.general(fault.kind());
         Tolerance tolerance = assumptions.tolerance();
         if (kind == FaultKind.RESTART || kind == FaultKind.HEAL) {
             return Optional.empty();
@@ -66,18 +61,17 @@ final class BrokenAssumptions {
                     .timeout()
                     .filter(timeout -> longestWait(fault.entry()).compareTo(timeout) >= 0)
                     .map(timeout -> "answers arrive within " + text(timeout));
-        } else if (Collections.disjoint(fault.nodes(), nodes)) {
+        } else if (Collections.disjoint(fault.line().nodes(), nodes)) {
             return Optional.empty();
-        } else if (downAt(begin(fault)) > tolerance.downAtOnce()) {
+        } else if (downAt(fault.from()) > tolerance.downAtOnce()) {
             return Optional.of(
                     tolerance.downAtOnce() == 0
                             ? "none of its nodes crashes"
                             : "crashes hit at most " + Numbers.counted(tolerance.downAtOnce(), "node") + " at a time");
         }
-        return fault.entry()
-                .lasting()
-                .filter(lasting -> lasting.compareTo(tolerance.repair()) < 0)
-                .map(any -> "a crashed node stays down for " + text(tolerance.repair()));
+        return Optional.of(tolerance.repair())
+                .filter(repair -> fault.to() - fault.from() < repair.toNanos())
+                .map(repair -> "a crashed node stays down for " + text(repair));
     }
 
     /** The time that a fault may add to a request and its answer. */
@@ -95,25 +89,12 @@ final class BrokenAssumptions {
     /** The number of nodes that are down at a time, or that have restarted so recently that the repair is not over. */
     private long downAt(long nanos) {
         long repair = assumptions.tolerance().repair().toNanos();
-        Map<Address, Long> downUntil = new HashMap<>();
-        for (FaultReport.Line fault : Iterables.filter(faults, each -> begin(each) <= nanos)) {
-            FaultKind kind = fault.entry().fault().kind();
-            Optional<Duration> lasting = kind == FaultKind.RESTART
-                    ? Optional.of(Duration.ZERO)
-                    : fault.entry().lasting();
-            if (kind.takesDown() || kind == FaultKind.RESTART) {
-                long until = lasting.map(time -> begin(fault) + time.toNanos() + repair)
-                        .orElse(Long.MAX_VALUE);
-                fault.nodes().forEach(node -> downUntil.put(node, until));
-            }
-        }
-        return nodes.stream()
-                .filter(node -> downUntil.getOrDefault(node, -1L) > nanos)
+        return faults.stream()
+                .filter(fault -> fault.kind().takesDown() && fault.from() <= nanos && fault.to() > nanos - repair)
+                .flatMap(fault -> fault.line().nodes().stream())
+                .filter(nodes::contains)
+                .distinct()
                 .count();
-    }
-
-    private static long begin(FaultReport.Line fault) {
-        return fault.armedAtNanos().orElseThrow();
     }
 
     private static String text(Duration duration) {

@@ -1,7 +1,6 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -13,8 +12,6 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Proportion;
-import dsim.scenarios.compile.Assumptions;
-import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunReport;
@@ -110,7 +107,6 @@ public final class HuntReport {
                 .filter(section -> isEvidence(section) && (failure.isEmpty() || listsSeveralFailures(section)))
                 .toList();
         all.add(Answer.of(
-                        result.failures().isEmpty() ? limitsOfStorm() : "",
                         result.failures().isEmpty() && !hasFaults()
                                 ? "No faults were injected, because the scenario has neither 'faults' nor 'chaos'."
                                 : "",
@@ -203,29 +199,6 @@ public final class HuntReport {
         return result.hunt().seeds() == 1 && seed > 1 && result.failures().isEmpty()
                 ? "; for " + Numbers.grouped(seed) + " seeds, write --seeds 1.." + seed
                 : "";
-    }
-
-    /** A pass says nothing about the faults that a storm has left out, so the answer names the kinds that were tried. */
-    private String limitsOfStorm() {
-        Scenario scenario = result.hunt().scenario();
-        List<String> limiting = Assumptions.of(scenario.groups()).stream()
-                .filter(group -> !Chaos.DEFAULT_KINDS.stream()
-                        .allMatch(kind ->
-                                kind == Chaos.Kind.CLOCK || group.tolerates(kind.faultKind(), scenario.claims())))
-                .map(group -> group.group().runs())
-                .distinct()
-                .toList();
-        return scenario.chaos()
-                .filter(chaos -> chaos.keepsToAssumptions() && !limiting.isEmpty() && !hasNoCheckLeft)
-                .map(chaos -> "The storm kept to the assumptions of " + FaultWords.listed(limiting)
-                        + ", which for these checks allow "
-                        + (chaos.kinds().isEmpty()
-                                ? "no faults"
-                                : "only "
-                                        + FaultWords.listed(Lists.transform(
-                                                chaos.kinds().asList(), kind -> "'" + kind.faultKind() + "'")))
-                        + ". To go beyond them, add --faults all.")
-                .orElse("");
     }
 
     private Facts typicalRun() {

@@ -1,8 +1,7 @@
 package dsim.scenarios.hunt;
 
-import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
-import dsim.fault.plan.Endings;
+import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.run.RunResult;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +16,7 @@ final class PermanentFaults {
 
     /** Whether a smaller run leaves a fault in force that the run before had ended by that time. */
     static boolean areAddedBy(RunResult smaller, RunResult before) {
-        long end = smaller.scenario().stop().at().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        long end = smaller.scenario().stop().at().map(Duration::toNanos).orElse(FaultPeriod.NEVER - 1);
         List<FaultSchedule.Entry> allowed = inForce(before, end);
         // One step of shrinking changes either the time of a fault or its text.
         return inForce(smaller, end).stream()
@@ -30,13 +29,9 @@ final class PermanentFaults {
     }
 
     private static List<FaultSchedule.Entry> inForce(RunResult result, long atNanos) {
-        List<FaultReport.Line> begun = result.ledger().lines().stream()
-                .filter(fault ->
-                        fault.armedAtNanos().isPresent() && fault.armedAtNanos().getAsLong() <= atNanos)
-                .toList();
-        return begun.stream()
-                .filter(fault -> Endings.isPermanent(fault, begun))
-                .map(FaultReport.Line::entry)
+        return FaultPeriod.in(result.ledger()).stream()
+                .filter(fault -> fault.entry().lasting().isEmpty() && fault.isInForceAt(atNanos))
+                .map(FaultPeriod::entry)
                 .toList();
     }
 }

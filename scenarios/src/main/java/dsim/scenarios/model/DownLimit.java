@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import com.google.common.math.LongMath;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Tolerance;
@@ -11,21 +12,17 @@ import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.fault.FaultSchedule.Entry;
 import dsim.fault.Target;
-import java.time.Duration;
+import dsim.fault.plan.FaultPeriod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Removes the crashes of a storm that would take down more nodes of an algorithm than it tolerates. Planned crashes count too. */
 final class DownLimit {
 
-    private record Outage(Duration from, Optional<Duration> to, long nodes) {
-        boolean overlaps(Outage other) {
-            return isAfterStartOf(other) && other.isAfterStartOf(this);
-        }
+    private record Outage(long from, long to, long nodes) {
 
-        private boolean isAfterStartOf(Outage other) {
-            return to.map(end -> end.compareTo(other.from) >= 0).orElse(true);
+        boolean overlaps(Outage other) {
+            return to >= other.from && other.to >= from;
         }
     }
 
@@ -71,10 +68,7 @@ final class DownLimit {
                             .mapToLong(Outage::nodes)
                             .sum();
             if (down <= tolerance.downAtOnce()
-                    && end(crash)
-                                    .orElseThrow()
-                                    .compareTo(scenario.chaos().orElseThrow().to())
-                            <= 0) {
+                    && end(crash) <= scenario.chaos().orElseThrow().to().toNanos()) {
                 outages.add(outage);
                 kept.add(crash);
             }
@@ -97,14 +91,17 @@ final class DownLimit {
     private Outage outage(Entry entry) {
         long hit =
                 entry.fault() instanceof Fault.OfNodes fault && fault.kind().takesDown() ? mostHit(fault.nodes()) : 0;
-        return new Outage(entry.at(), end(entry).map(end -> end.plus(tolerance.repair())), hit);
+        return new Outage(
+                entry.at().toNanos(),
+                LongMath.saturatedAdd(end(entry), tolerance.repair().toNanos()),
+                hit);
     }
 
-    /** The latest end of a fault; empty if it is not known before the run. */
-    private static Optional<Duration> end(Entry fault) {
-        return fault.lasting()
-                .filter(any -> fault.when().isEmpty())
-                .map(fault.at().plus(fault.waitForSend())::plus);
+    private long end(Entry fault) {
+        long latestBegin = fault.at().plus(fault.waitForSend()).toNanos();
+        return fault.when().isPresent()
+                ? FaultPeriod.NEVER
+                : FaultPeriod.latestEnd(fault, latestBegin, scenario.faults());
     }
 
     /** How many of the algorithm's nodes a target may select. A role counts as one node. */

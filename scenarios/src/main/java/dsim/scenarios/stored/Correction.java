@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import dsim.algorithm.Revision;
 import dsim.codec.Transport;
 import dsim.fault.FaultKind;
+import dsim.fault.FaultSchedule;
 import dsim.network.TcpModel;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -38,6 +39,12 @@ public record Correction(String owner, Revision revision) {
             "a follower that lags behind does not give its leader's id to another node",
             ImmutableSet.of("leader-agreed"));
 
+    private static final Revision MOVED_DEADLINES = new Revision(
+            13, "a deadline that random faults have moved keeps its length", ImmutableSet.of("eventually"));
+
+    private static final Revision AMBIGUOUS_LEADER = new Revision(
+            14, "agreement on an id that may belong to a lost leader is vacuous", ImmutableSet.of("leader-agreed"));
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -68,7 +75,9 @@ public record Correction(String owner, Revision revision) {
                     "checks use evidence that they used to drop, and more histories are decided",
                     ImmutableSet.of("linearizable", "exactly-once", "same-order", "same-state", "agreement", "unique")),
             QUIET_CALM,
-            LAGGING_FOLLOWERS);
+            LAGGING_FOLLOWERS,
+            MOVED_DEADLINES,
+            AMBIGUOUS_LEADER);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -89,6 +98,8 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(JAVA_HASHES) || hasJava(scenario))
                 .filter(each -> !each.revision.equals(QUIET_CALM) || mayHaveQuietCalm(scenario))
                 .filter(each -> !each.revision.equals(LAGGING_FOLLOWERS) || scenario.hasPrograms())
+                .filter(each -> !each.revision.equals(MOVED_DEADLINES) || movesDeadlines(scenario))
+                .filter(each -> !each.revision.equals(AMBIGUOUS_LEADER) || scenario.hasPrograms())
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -105,6 +116,10 @@ public record Correction(String owner, Revision revision) {
         return scenario.stop().at().isEmpty()
                 || scenario.faults().entries().stream()
                         .anyMatch(entry -> entry.fault().kind() == FaultKind.HEAL);
+    }
+
+    private static boolean movesDeadlines(Scenario scenario) {
+        return scenario.withDrawnFaults().faults().entries().stream().anyMatch(FaultSchedule.Entry::isRandom);
     }
 
     private static boolean hasJava(Scenario scenario) {

@@ -15,11 +15,13 @@ import java.io.Serializable;
  * The effects of the faults of one run, as far as the verdict of many runs depends on them.
  *
  * @param haveRandomFaultsMissed whether the run had random faults, and none of them had an effect
- * @param isStalled whether a storm allowed so little progress that a check had nothing to judge
+ * @param isStalled whether the random faults left a check nothing to judge
  * @param idlePlanned the names of the planned faults that had no effect beside random faults, although they should have one
  */
 public record FaultEffects(boolean haveRandomFaultsMissed, boolean isStalled, ImmutableList<String> idlePlanned)
         implements Serializable {
+
+    private static final Judged NO_DEADLINE = new Judged(0, "deadline");
 
     /**
      * The effects in a run.
@@ -33,7 +35,9 @@ public record FaultEffects(boolean haveRandomFaultsMissed, boolean isStalled, Im
                         .allMatch(line -> line.affected() == 0);
         return new FaultEffects(
                 haveMissed,
-                !haveMissed && (written.hasStorm() && lacksOnlyProgress(result) || isPlanLate(result)),
+                !haveMissed
+                        && (written.chaos().isPresent() && lacksOnlyProgress(result, written.hasStorm())
+                                || isPlanLate(result)),
                 result.ledger().lines().stream()
                         .filter(line -> written.chaos().isPresent() && line.isIdle())
                         .map(FaultReport.Line::entry)
@@ -54,13 +58,18 @@ public record FaultEffects(boolean haveRandomFaultsMissed, boolean isStalled, Im
                 });
     }
 
-    /** A check can also be vacuous because dsim could not read or decide its evidence. A storm is no excuse for that. */
-    private static boolean lacksOnlyProgress(RunResult result) {
+    /**
+     * A storm excuses any check that had nothing to judge, and other random faults only a deadline that they have moved into a planned fault.
+     * Nothing excuses evidence that dsim could not read or decide.
+     */
+    private static boolean lacksOnlyProgress(RunResult result, boolean isStorm) {
         return result.outcome() == Status.VACUOUS
+                && (isStorm || result.verdicts().stream().anyMatch(Verdict::isVacuous))
                 && result.verdicts().stream()
                         .filter(Verdict::isVacuous)
-                        .allMatch(verdict ->
-                                verdict.judged().filter(Judged::isVacuous).isPresent());
+                        .allMatch(verdict -> verdict.judged()
+                                .filter(judged -> isStorm ? judged.isVacuous() : judged.equals(NO_DEADLINE))
+                                .isPresent());
     }
 
     private static String name(FaultSchedule.Entry fault) {

@@ -81,7 +81,7 @@ public record Outcomes(
                     + "' had no effect in any run. Correct the fault, or mark it with 'may-be-idle: true'.");
         } else if (isMostlyStalled()) {
             return Optional.of(
-                    "A check had nothing to judge in more than half of the runs. If it works without a storm,"
+                    "A check had nothing to judge in more than half of the runs. If it works without random faults,"
                             + " give the nodes more time: raise 'stop.at', and set an early 'chaos.to'.");
         }
         return Optional.empty();
@@ -95,7 +95,7 @@ public record Outcomes(
         }
         long missed = leftOut - stalled;
         return (leftOut(missed, "none of " + (missed == 1 ? "its" : "their") + " random faults had an effect")
-                        + leftOut(stalled, "the storm allowed no progress"))
+                        + leftOut(stalled, "the random faults left a check nothing to judge"))
                 .strip();
     }
 

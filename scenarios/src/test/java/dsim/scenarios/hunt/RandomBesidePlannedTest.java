@@ -127,21 +127,24 @@ class RandomBesidePlannedTest {
     /** The third column is the check's own deadline, and the last column the time in milliseconds at which the check fails. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        {at: 20s, crash: leader}                             | at: 1s, for: 7s, duplicate: {between: [p, p], p: 50%}    | within: 500ms               |
-        {at: 20s, crash: leader}                             | at: 1s, for: 19.2s, duplicate: {between: [p, p], p: 50%} | within: 500ms               |
-        {at: 5s, for: 20s, partition: {of: p, into: 2}}      | at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}   | within: 500ms               |
-        {at: 5s, partition: {of: p, into: 2}}, {at: 25s, heal: all}, {at: 1s, for: 1s, crash: p1} | at: 14s, for: 1s, crash: p1 | within: 5s, after: crash |
-        {at: 20s, crash: leader}                             | at: 1s, for: 7s, duplicate: {between: [p, p], p: 50%}    | within: 500ms, after: crash | 20500
-        {at: 20s, crash: leader}                             | at: 1s, for: 7s, crash: p                                | within: 1ms                 | 8001
-        {at: 5s, crash: p4}                                  | at: 4s, for: 20s, pause: p                               | within: 5s, after: crash    |
-        {at: 5s, crash: p4}                                  | at: 4s, for: 20s, pause: p                               | within: 1ms, after: crash   | 24001
-        {at: 5s, partition: {of: p, into: 2}}                | at: 1s, for: 14s, pause: p1                              | within: 5s                  | 40000
+        {at: 20s, crash: leader}                             | at: 1s, for: 7s, duplicate: {between: [p, p], p: 50%}    | within: 500ms               | PASS    |
+        {at: 20s, crash: leader}                             | at: 1s, for: 19.2s, duplicate: {between: [p, p], p: 50%} | within: 500ms               | VACUOUS |
+        {at: 5s, for: 20s, partition: {of: p, into: 2}}      | at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}   | within: 500ms               | VACUOUS |
+        {at: 5s, partition: {of: p, into: 2}}, {at: 25s, heal: all}, {at: 1s, for: 1s, crash: p1} | at: 14s, for: 1s, crash: p1 | within: 5s, after: crash | VACUOUS |
+        {at: 20s, crash: leader}                             | at: 1s, for: 7s, duplicate: {between: [p, p], p: 50%}    | within: 500ms, after: crash | FAIL    | 20500
+        {at: 20s, crash: leader}                             | at: 1s, for: 7s, crash: p                                | within: 1ms                 | FAIL    | 8001
+        {at: 5s, crash: p4}                                  | at: 4s, for: 20s, pause: p                               | within: 5s, after: crash    | PASS    |
+        {at: 5s, crash: p4}                                  | at: 4s, for: 20s, pause: p                               | within: 1ms, after: crash   | FAIL    | 24001
+        {at: 5s, partition: {of: p, into: 2}}                | at: 1s, for: 14s, pause: p1                              | within: 5s                  | VACUOUS |
+        {at: 3s, crash: p4}, {at: 4s, for: 10ms, pause: p1}  | at: 2s, for: 6s, pause: [p2, p3]                         | within: 1ms, after: crash   | FAIL    | 8001
+        {at: 5s, for: 9.99s, partition: {of: p, into: 2}}    | at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}   | within: 5ms                 | VACUOUS |
         """)
-    void beginsADeadlineAtItsEventOrAfterTheRandomFaults(String planned, String random, String deadline, Long failsAt) {
+    void beginsADeadlineAtItsEventOrAfterTheRandomFaults(
+            String planned, String random, String deadline, Status verdict, Long failsAt) {
         RunResult result =
                 ScenarioRun.evaluate(scenario(planned, random, "{eventually: leader-agreed, " + deadline + "}"));
 
-        assertEquals(failsAt == null ? Status.PASS : Status.FAIL, result.outcome());
+        assertEquals(verdict, result.outcome());
         assertEquals(Optional.ofNullable(failsAt), Failure.of(result).map(failure -> failure.atNanos() / 1_000_000));
     }
 

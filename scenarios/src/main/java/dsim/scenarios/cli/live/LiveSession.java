@@ -29,6 +29,7 @@ import dsim.scenarios.cli.live.Misunderstandings.Alternatives;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveResult;
@@ -187,7 +188,9 @@ final class LiveSession {
             Document report = plan.namingLeftOutFaults(
                     report(result, wallMillis, diagram, failure, interruption), run.scenario());
             int exitCode = print(with(
-                    recorder, peers.addTo(setAside.addTo(report), result.run().virtualNanos())));
+                    recorder,
+                    peers.addTo(
+                            Untested.of(setAside).addTo(report), result.run().virtualNanos())));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());

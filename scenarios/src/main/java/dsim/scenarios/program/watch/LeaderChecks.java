@@ -1,6 +1,7 @@
 package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.check.Condition;
@@ -42,10 +43,66 @@ final class LeaderChecks {
                                                         : ", and all live nodes know it")),
                         leaders -> objection.apply(leaders).map(Leaders.Objection::node))
                 .involving(state::claimants);
-        return edition.has(Behaviour.COUNTED_EVIDENCE)
+        Condition counted = edition.has(Behaviour.COUNTED_EVIDENCE)
                 ? agreed.judging("node", () -> state.voters() > 1 || state.hasFollowerTakenOver() ? state.voters() : 0)
                         .advising("Add a node, so that at least two are running")
                 : agreed;
+        return edition.has(Behaviour.OUTDATED_FOLLOWERS) ? new Unambiguous(counted, state) : counted;
+    }
+
+    /** Makes an agreement vacuous if it depends on whom a name means. */
+    private record Unambiguous(Condition agreed, Leaders leaders) implements Condition {
+
+        private Optional<String> doubt() {
+            return holds() ? leaders.ambiguity() : Optional.empty();
+        }
+
+        @Override
+        public boolean isVacuous() {
+            return agreed.isVacuous() || doubt().isPresent();
+        }
+
+        @Override
+        public String explanation() {
+            return doubt().orElseGet(agreed::explanation);
+        }
+
+        @Override
+        public String advice() {
+            return doubt().isPresent()
+                    ? "Let each node print its id, and add a 'watch' rule with 'id'"
+                    : agreed.advice();
+        }
+
+        @Override
+        public void on(TraceEvent event) {
+            agreed.on(event);
+        }
+
+        @Override
+        public ImmutableSet<TraceEvent.Kind> kinds() {
+            return agreed.kinds();
+        }
+
+        @Override
+        public boolean holds() {
+            return agreed.holds();
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return agreed.judged();
+        }
+
+        @Override
+        public Address node() {
+            return agreed.node();
+        }
+
+        @Override
+        public ImmutableList<Address> involved() {
+            return agreed.involved();
+        }
     }
 
     static Condition atLeastOne(Leaders state) {

@@ -85,7 +85,10 @@ final class Leaders implements RoleTracker {
                 accepted.remove(node);
                 terms.onDown(node);
             }
-            case PAUSE -> paused.add(node);
+            case PAUSE -> {
+                onHalt(node);
+                paused.add(node);
+            }
             case START, RESUME -> paused.remove(node);
             default -> {}
         }
@@ -123,8 +126,15 @@ final class Leaders implements RoleTracker {
         return wasLeftWithoutLeader && !leadingSinceNanos.isEmpty() && haveLed.size() > 1;
     }
 
+    private void onHalt(Address node) {
+        if (claimsToLead(node)) {
+            leaderNames.onHalt(node, accepted.values());
+        }
+    }
+
     /** Handles a node that goes down. If it was the only leader, the statements of its followers do not apply to its successor. */
     private void onDown(Address node) {
+        onHalt(node);
         if (!claimants().equals(ImmutableList.of(node))) {
             return;
         }
@@ -177,16 +187,19 @@ final class Leaders implements RoleTracker {
         exited.remove(node);
         lostLeaders.remove(node);
         String former = accepted.put(node, leader);
-        if (!leader.equals(former)) {
+        if (!leader.equals(former) && isName(leader)) {
             leaderNames.onSwitch(
+                    node,
                     leader,
-                    claimants().reverse().stream()
-                            .filter(each -> !each.equals(node))
-                            .findFirst());
+                    claimants().stream().filter(each -> !each.equals(node)).toList());
         }
         if (former != null && !former.equals(leader) && !former.equals(WatchRule.NONE)) {
             exited.entrySet().removeIf(each -> names(former, each.getKey()) && isSelf(each.getValue(), each.getKey()));
         }
+    }
+
+    private static boolean isName(String leader) {
+        return !List.of(WatchRule.SELF, WatchRule.OTHER, WatchRule.NONE).contains(leader);
     }
 
     private boolean isSelf(String leader, Address node) {
@@ -275,6 +288,26 @@ final class Leaders implements RoleTracker {
                         .map(lost ->
                                 "follows " + id + ", which was " + lost.host() + " (if not, add a rule with 'id')");
         return state.map(text -> new Objection(follower, follower.host() + " " + text + ", but " + description()));
+    }
+
+    /** Says which follower uses a name that may stand for the leader, but also for a leader that was lost. */
+    Optional<String> ambiguity() {
+        return claimants().stream()
+                .limit(1)
+                .flatMap(leader -> accepted.entrySet().stream()
+                        .filter(follower -> isLive(follower.getKey())
+                                && isName(follower.getValue())
+                                && !names(follower.getValue(), leader))
+                        .flatMap(follower -> ambiguity(follower.getKey(), follower.getValue(), leader)))
+                .findFirst();
+    }
+
+    private Stream<String> ambiguity(Address follower, String id, Address leader) {
+        return leaderNames
+                .rivalsFor(id, leader)
+                .filter(lost -> !ids.containsKey(lost) && !id.equals(accepted.get(lost)))
+                .map(lost -> follower.host() + " follows " + id + ", which may be the leader " + leader.host()
+                        + " or the former leader " + lost.host());
     }
 
     /** The number of nodes that have led at some time. */

@@ -50,9 +50,14 @@ class ProgramFactsTest {
         is 20, -, is me / is me / is 20                                  | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
         is 20, -, is me / is me / is 20                                  | other | `, {at: 2s, for: 4s, pause: p2}` | PASS
         is 20, -, is me / is me / none, @ 7 & is 20                      | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
-        none, -, is me / none, is me, none, -, is me / is 20             | $1    | ``                               | PASS
-        is me / none, -, -, -, is me / is 10, is 20, @ 6 & none & is 20  | $1    | ``                               | PASS
-        none, -, is me / is me / none, -, -, is 20                       | $1    | `, {at: 2s, for: 4s, pause: p2}` | PASS
+        none, -, is me / none, is me, none, -, is me / is 20             | $1    | ``                               | VACUOUS
+        is me / none, -, -, -, is me / is 10, is 20, @ 6 & none & is 20  | $1    | ``                               | VACUOUS
+        none, -, is me / is me / none, -, -, is 20                       | $1    | `, {at: 2s, for: 4s, pause: p2}` | VACUOUS
+        none, -, -, is me / is me, -, none, -, is me / is 20, is 10      | $1    | ``                               | VACUOUS
+        none, is 10, is me / is me, -, none, -, is me / is 20, is 10     | $1    | ``                               | VACUOUS
+        none, is me / is me / is 20, -, is 10                            | $1    | ``                               | VACUOUS
+        is me / none, is me / is 10, -, is 20                            | $1    | ``                               | PASS
+        is 10 & is me / is 10, @ 6 & is 20 & is me / is 10, @ 7 & is 20  | $1    | ``                               | PASS
         is 20, -, is me / is me, none, is 10, -, is me / is 20, -, is 10 | $1    | ``                               | FAIL
         is 20, -, is me / is me, none, -, -, is me / is 20, -, -, is 10  | $1    | ``                               | FAIL
         is me / none, -, -, -, is me / is 10, @ 6 & is 10                | $1    | ``                               | FAIL

@@ -1,0 +1,163 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.document.Answer;
+import dsim.document.Document;
+import dsim.document.Value;
+import dsim.fault.FaultKind;
+import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.Chaos;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The parts of a scenario that a command has not tested. All commands report them in the same line, and in the same JSON fields.
+ *
+ * @param checks the checks that were {@linkplain SetAside set aside}
+ * @param deadlines the checks whose deadlines were judged only after random faults had moved them
+ * @param faults the kinds of faults that a storm has left out, by the algorithms that do not tolerate them
+ */
+public record Untested(
+        ImmutableSet<String> checks, ImmutableSet<String> deadlines, ImmutableSetMultimap<String, FaultKind> faults) {
+
+    public static final Untested NOTHING = of(SetAside.NONE);
+
+    private static final int NAMED_MAX = 2;
+
+    /** For a command that draws no random faults. */
+    public static Untested of(SetAside setAside) {
+        return new Untested(setAside.checks(), ImmutableSet.of(), ImmutableSetMultimap.of());
+    }
+
+    /** For a single run. */
+    public static Untested of(ParseResult reading) {
+        return of(reading, List.of());
+    }
+
+    /** For a command that also judges the checks at some positions without random faults. */
+    public static Untested of(ParseResult reading, List<Integer> judgedAlone) {
+        Scenario scenario = reading.orThrow();
+        long overAt = endOfRandomFaults(scenario);
+        return new Untested(
+                reading.setAside().checks(),
+                IntStream.range(0, scenario.claims().size())
+                        .filter(position -> !judgedAlone.contains(position))
+                        .mapToObj(scenario.claims()::get)
+                        .filter(claim -> Triggers.firstInPlan(claim, scenario.faults())
+                                .filter(begin -> begin < overAt)
+                                .isPresent())
+                        .map(ExpectationText::of)
+                        .collect(ImmutableSet.toImmutableSet()),
+                scenario.chaos()
+                        .filter(Chaos::keepsToAssumptions)
+                        .map(storm -> leftOut(storm, scenario))
+                        .orElse(ImmutableSetMultimap.of()));
+    }
+
+    private static long endOfRandomFaults(Scenario scenario) {
+        List<FaultSchedule.Entry> all = scenario.withDrawnFaults().faults().entries();
+        ImmutableList<FaultSchedule.Entry> random = IntStream.range(0, all.size())
+                .filter(i -> all.get(i).isRandom()
+                        || i >= scenario.faults().entries().size())
+                .mapToObj(all::get)
+                .collect(ImmutableList.toImmutableList());
+        return new FaultSchedule(random).end().toNanos();
+    }
+
+    /** A storm also lacks crashes if none of its nodes may be down. */
+    private static ImmutableSetMultimap<String, FaultKind> leftOut(Chaos storm, Scenario scenario) {
+        List<Assumptions> groups = Assumptions.of(scenario.groups());
+        Set<Address> exposed = ImmutableSet.copyOf(storm.nodes());
+        boolean sparesAll = groups.stream()
+                .allMatch(each -> each.tolerance().downAtOnce() == 0
+                        || each.group().addresses().stream().noneMatch(exposed::contains));
+        ImmutableSetMultimap.Builder<String, FaultKind> leftOut = ImmutableSetMultimap.builder();
+        for (Chaos.Kind kind : StormDefaults.NONE.kinds(
+                scenario.groups().stream().mapToInt(Group::size).sum())) {
+            groups.stream()
+                    .filter(each -> !each.tolerates(kind.faultKind(), scenario.claims())
+                            || kind == Chaos.Kind.CRASH
+                                    && sparesAll
+                                    && each.tolerance().downAtOnce() == 0)
+                    .forEach(each -> leftOut.put(each.group().runs(), kind.faultKind()));
+        }
+        return leftOut.build();
+    }
+
+    public Untested and(Untested other) {
+        return new Untested(
+                Sets.union(checks, other.checks).immutableCopy(),
+                Sets.union(deadlines, other.deadlines).immutableCopy(),
+                ImmutableSetMultimap.<String, FaultKind>builder()
+                        .putAll(faults)
+                        .putAll(other.faults)
+                        .build());
+    }
+
+    /** The line for a report; empty if everything was tested. */
+    public Optional<String> sentence() {
+        return sentence("add --set 'chaos.kinds=[]'");
+    }
+
+    /** The line with another way to get all kinds of faults, such as {@code add --faults all}. */
+    public Optional<String> sentence(String remedy) {
+        List<String> parts = new ArrayList<>();
+        if (!checks.isEmpty()) {
+            parts.add(named(checks.asList()) + ", because the scenario was changed");
+        }
+        if (!deadlines.isEmpty()) {
+            parts.add((deadlines.size() == 1 ? "the original deadline of " : "the original deadlines of ")
+                    + named(Lists.transform(deadlines.asList(), check -> "'" + check + "'"))
+                    + ", which the random faults have moved");
+        }
+        if (!faults.isEmpty()) {
+            parts.add((kinds().size() == 1 ? "the fault " : "the faults ") + String.join(", ", kinds())
+                    + ", because the storm keeps to the assumptions of " + String.join(" and ", faults.keySet())
+                    + " (to go beyond them, " + remedy + ")");
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of("Not tested: " + String.join("; ", parts) + ".");
+    }
+
+    private List<String> kinds() {
+        return faults.values().stream().distinct().map(FaultKind::toString).toList();
+    }
+
+    private static String named(List<String> names) {
+        return String.join(", ", Iterables.limit(names, NAMED_MAX))
+                + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "");
+    }
+
+    /** Adds the line, and the JSON fields that are not empty, to a report. */
+    public Document addTo(Document report) {
+        return addTo(report, sentence());
+    }
+
+    /** Like {@link #addTo(Document)}, with another way to get all kinds of faults. */
+    public Document addTo(Document report, String remedy) {
+        return addTo(report, sentence(remedy));
+    }
+
+    private Document addTo(Document report, Optional<String> line) {
+        Map<String, List<String>> fields = Maps.filterValues(
+                ImmutableMap.of(
+                        "setAside", checks.asList(), "movedDeadlines", deadlines.asList(), "faultsLeftOut", kinds()),
+                names -> !names.isEmpty());
+        return line.map(text ->
+                        report.with(new Value.Fields(() -> fields).asSection()).with(Answer.of(text)))
+                .orElse(report);
+    }
+}

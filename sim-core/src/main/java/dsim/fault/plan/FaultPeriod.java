@@ -1,0 +1,96 @@
+package dsim.fault.plan;
+
+import com.google.common.collect.Iterables;
+import dsim.actor.Address;
+import dsim.fault.FaultKind;
+import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The time in which a fault is in force. It makes no difference whether the fault ends through its duration, a restart or a heal.
+ *
+ * @param line the fault with its origin, and with the nodes that it has affected
+ * @param from when the fault begins, in nanoseconds
+ * @param to when it ends, or {@link #NEVER}. A fault that cannot last, such as a restart, ends when it begins
+ */
+public record FaultPeriod(FaultReport.Line line, long from, long to) {
+
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** The periods of the faults that have begun in a run, the earliest first. */
+    public static List<FaultPeriod> in(FaultReport run) {
+        return of(run.lines().stream().filter(line -> line.armedAtNanos().isPresent()));
+    }
+
+    /** The periods that faults have if none of them waits. Their nodes are unknown, so any restart is expected to end a crash. */
+    public static List<FaultPeriod> expectedIn(FaultSchedule schedule) {
+        return of(schedule.entries().stream()
+                .map(fault -> new FaultReport.Line(fault, OptionalLong.empty(), OptionalLong.empty(), 1, "")));
+    }
+
+    private static List<FaultPeriod> of(Stream<FaultReport.Line> faults) {
+        List<FaultReport.Line> all =
+                faults.sorted(Comparator.comparingLong(FaultPeriod::begin)).toList();
+        return IntStream.range(0, all.size())
+                .mapToObj(i ->
+                        new FaultPeriod(all.get(i), begin(all.get(i)), end(all.get(i), all.subList(i, all.size()))))
+                .toList();
+    }
+
+    private static long begin(FaultReport.Line fault) {
+        return fault.armedAtNanos().orElse(fault.entry().at().toNanos());
+    }
+
+    /** A crash is over only when all its nodes have restarted. */
+    private static long end(FaultReport.Line fault, List<FaultReport.Line> later) {
+        Set<Address> down = new HashSet<>(fault.nodes());
+        for (FaultReport.Line ending :
+                Iterables.filter(later, each -> Holds.mayEnd(each.entry().fault(), fault.entry()))) {
+            ending.nodes().forEach(down::remove);
+            if (down.isEmpty()) {
+                return begin(ending);
+            }
+        }
+        return fault.entry().fault().kind().mayLast()
+                ? latestEnd(fault.entry(), begin(fault), FaultSchedule.none())
+                : begin(fault);
+    }
+
+    /** The time by which a fault is certainly over, through its duration or a heal that neither a condition nor a random fault can delay. */
+    public static long latestEnd(FaultSchedule.Entry fault, long from, FaultSchedule all) {
+        long end = fault.lasting().map(lasting -> from + lasting.toNanos()).orElse(NEVER);
+        if (!fault.fault().kind().cuts() || all.entries().stream().anyMatch(FaultSchedule.Entry::isRandom)) {
+            return end;
+        }
+        return all.entries().stream()
+                .filter(heal ->
+                        heal.fault().kind() == FaultKind.HEAL && heal.when().isEmpty())
+                .map(heal -> heal.at().toNanos())
+                .filter(at -> at > from)
+                .reduce(end, Math::min);
+    }
+
+    public FaultSchedule.Entry entry() {
+        return line.entry();
+    }
+
+    public FaultKind kind() {
+        return entry().fault().kind();
+    }
+
+    public boolean isInForceAt(long nanos) {
+        return from <= nanos && nanos < to;
+    }
+
+    /** The end of the fault, or its beginning if it never ends. */
+    public long lastChange() {
+        return to == NEVER ? from : to;
+    }
+}
