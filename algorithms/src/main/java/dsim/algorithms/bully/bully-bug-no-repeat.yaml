@@ -19,5 +19,5 @@ nodes:
 chaos: {kinds: [crash, pause, cut, loss], faults: 1..6, for: 100ms..5s, to: 20s}
 
 expect:
-  - {eventually: leader-agreed, within: 15s,
+  - {eventually: leader-agreed, within: 15s, after: calm,
      says: "In this run, all running nodes agree on a leader in time; 'dsim hunt bully-bug-no-repeat' finds the bug."}
