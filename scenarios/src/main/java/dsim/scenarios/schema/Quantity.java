@@ -41,9 +41,11 @@ public final class Quantity {
     static final Quantity SIZE = new Quantity(
             "a size",
             "256KiB",
-            "B 1, kB 1000, MB 1000000, GB 1000000000, KiB 1024, MiB 1048576, GiB 1073741824",
+            "B 1, kB 1000, MB 1000000, GB 1000000000, KiB 1024, MiB 1048576, GiB 1073741824,"
+                    + " kbit 125, Mbit 125000, Gbit 125000000",
             "B",
-            "K KiB or kB, k KiB or kB, KB KiB or kB, M MiB or MB, G GiB or GB, byte B, bytes B",
+            "K KiB or kB, k KiB or kB, KB KiB or kB, M MiB or MB, G GiB or GB, byte B, bytes B,"
+                    + " kb kbit or kB, Kb kbit or kB, Mb Mbit or MB, Gb Gbit or GB, kbits kbit, Mbits Mbit, Gbits Gbit",
             "8 EiB",
             bytes -> bytes + "B");
 
@@ -51,10 +53,9 @@ public final class Quantity {
             "a rate",
             "10Mbit/s",
             "bit/s 1, kbit/s 1000, Mbit/s 1000000, Gbit/s 1000000000, B/s 8, kB/s 8000, MB/s 8000000, KiB/s 8192,"
-                    + " MiB/s 8388608",
+                    + " MiB/s 8388608, bps 1, kbps 1000, Kbps 1000, Mbps 1000000, Gbps 1000000000",
             "Mbit/s",
-            "bps bit/s, kbps kbit/s, Mbps Mbit/s, Gbps Gbit/s, kbit kbit/s, Mbit Mbit/s, Gbit Gbit/s,"
-                    + " Mb/s Mbit/s or MB/s",
+            "Bps B/s, kBps kB/s, KBps kB/s, MBps MB/s, kbit kbit/s, Mbit Mbit/s, Gbit Gbit/s," + " Mb/s Mbit/s or MB/s",
             "9 Ebit/s",
             bits -> bits + "bit/s");
 

@@ -141,6 +141,8 @@ class ValueTypesTest {
     @CsvSource({
         "10Mbit/s, 10000000",
         "1bit/s, 1",
+        "30Mbps, 30000000",
+        "300Kbps, 300000",
         "8kbit/s, 8000",
         "1.2Gbit/s, 1200000000",
         "1KiB/s, 8192",
@@ -155,8 +157,8 @@ class ValueTypesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "512 | missing unit. Did you mean 512B? (units: B kB MB GB KiB MiB GiB)",
-                "64K | unknown unit 'K'. Did you mean 64KiB or 64kB? (units: B kB MB GB KiB MiB GiB)",
+                "512 | missing unit. Did you mean 512B? (units: B kB MB GB KiB MiB GiB kbit Mbit Gbit)",
+                "64K | unknown unit 'K'. Did you mean 64KiB or 64kB? (units: B kB MB GB KiB MiB GiB kbit Mbit Gbit)",
                 "0.5B | must be a multiple of 1B",
                 "9007199254740993KiB | must be at most 8 EiB",
             })
@@ -168,6 +170,11 @@ class ValueTypesTest {
     @CsvSource({"20ppm, 20000", "-20ppm, -20000", "0.5ppm, 500", "0ppm, 0"})
     void readDriftsInPartsPerBillion(String text, long ppb) {
         assertEquals(ppb, ValueTypes.DRIFT.parse(text));
+    }
+
+    @Test
+    void readSizesInBits() {
+        assertEquals(2_500_000_000L, ValueTypes.SIZE.parse("20Gbit"));
     }
 
     @Test
