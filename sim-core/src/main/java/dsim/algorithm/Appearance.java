@@ -2,6 +2,8 @@ package dsim.algorithm;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.document.Table;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -33,6 +35,8 @@ public final class Appearance {
     private int marked;
     private String name = "";
     private String news = "";
+    private ImmutableList<Address> links = ImmutableList.of();
+    private ImmutableList<Table> tables = ImmutableList.of();
 
     private Appearance(String label) {
         this.label = label;
@@ -56,6 +60,8 @@ public final class Appearance {
         copy.marked = marked;
         copy.name = name;
         copy.news = news;
+        copy.links = links;
+        copy.tables = tables;
         return copy;
     }
 
@@ -159,6 +165,28 @@ public final class Appearance {
 
     public int marked() {
         return marked;
+    }
+
+    /** Draws a line to each neighbour in an overlay. A line stays as long as one of its two nodes lists the other. */
+    public Appearance links(Collection<Address> neighbours) {
+        Appearance copy = copy();
+        copy.links = ImmutableList.copyOf(neighbours);
+        return copy;
+    }
+
+    public ImmutableList<Address> links() {
+        return links;
+    }
+
+    /** Gives the node small tables, such as its routing table. The player shows them when the reader selects the node. */
+    public Appearance tables(List<Table> state) {
+        Appearance copy = copy();
+        copy.tables = ImmutableList.copyOf(state);
+        return copy;
+    }
+
+    public ImmutableList<Table> tables() {
+        return tables;
     }
 
     /** Names another program of a live run, for the whole run. Addresses with the same name are drawn as one node. */

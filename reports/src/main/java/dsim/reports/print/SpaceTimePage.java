@@ -2,10 +2,13 @@ package dsim.reports.print;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
 import com.google.common.io.Resources;
+import dsim.document.Column;
 import dsim.document.SpaceTime;
+import dsim.document.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,6 +98,18 @@ public final class SpaceTimePage {
         data.writeBytes((head + "\n").getBytes(StandardCharsets.UTF_8));
         diagram.events().values().forEach(data::writeBytes);
         return data.toByteArray();
+    }
+
+    /** A table as the script of the player reads it: its title, its headings, and its rows as strings. */
+    public static ImmutableMap<String, Object> json(Table table) {
+        Table shown = TextTablePrinter.shown(table);
+        return ImmutableMap.of(
+                "title",
+                PlainText.escaped(shown.title()),
+                "headings",
+                escaped(Lists.transform(shown.columns(), Column::heading)),
+                "rows",
+                Lists.transform(shown.rows(), row -> Lists.transform(row, ValueText::shown)));
     }
 
     private static ImmutableList<String> escaped(List<String> texts) {

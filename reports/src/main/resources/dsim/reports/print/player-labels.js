@@ -62,13 +62,17 @@ function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour
         : [0, 1].map(axis => around.reduce((sum, member) => sum + member.point[axis], 0) / around.length);
   }
 
+  /** In a crowd, a label that most nodes share would only hide the others. The legend names their group. */
+  const labels = groupBy(nodes, node => node.look.label);
+  const isCommon = look => look.group && nodes.length > 2 * FEW && labels.get(look.label).length > nodes.length / 2;
+
   /** A role or a name that the label has is not repeated. */
   function linesOf({name, look, outage, roles, isStarted}, hasName) {
     const state = [outage, ...roles.map(role => role.label).filter(role => !look.label.includes(role))].filter(Boolean).join(', ');
     const ofRole = roles.length ? colour.series[roles[0].look] : undefined;
     return [{text: hasName ? name : '', style: isStarted ? colour.ink : colour.faint},
       {text: state, style: outage ? colour.series[1] : ofRole, isBold: true},
-      {text: look.label === name ? '' : (look.isWrong && look.label ? '✗ ' : '') + look.label,
+      {text: look.label === name || isCommon(look) ? '' : (look.isWrong && look.label ? '✗ ' : '') + look.label,
         style: tintOf(look, colour) ?? ofRole ?? colour.ink, isBold: look.isWrong || roles.length > 0}].filter(line => line.text);
   }
 

@@ -21,7 +21,8 @@ function momentAt(run, pace, millis, nanos) {
       partition.to >= run.end ? 1 : (pace.millisAt(partition.to) - millis) / 300);
   const all = flightsAt(run, pace, millis, nanos), oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
   const flights = oneIn === 1 ? all : all.filter(flight => (Math.imul(flight.sent, 0x9e3779b1) >>> 16) % oneIn === 0);
-  return {nanos, nodes, marks, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
+  const links = run.scene.lines.filter(([, , from, to]) => from <= nanos && nanos < to).map(line => line.slice(0, 2));
+  return {nanos, nodes, marks, links, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
 }
 
 /** The messages on their way, each with the share of it that it has covered. A lost one stops short of its receiver. */

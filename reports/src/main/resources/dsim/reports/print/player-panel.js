@@ -7,15 +7,16 @@ function recentEvents(run, nanos, count, isWanted) {
   return found;
 }
 
-const isObservation = (run, event) => run.kinds[run.kind[event]] === 'observation';
+/** Whether an event is an observation that the player can put into words. */
+const isTold = (run, event) => run.kinds[run.kind[event]] === 'observation' && (run.sentences.has(event) || !hidesFields(run, event));
 
 /** The latest sentence of the algorithm, with its time. Where it has none, the latest observation of a node takes its place. */
 function narrationAt(run, nanos) {
   const {narration} = run.scene, sentence = latest(narration, nanos);
   if (narration.length > run.changes.length && (narration.length < 2000 || nanos <= narration.at(-1).at)) return sentence;
-  const [event] = run.scene.hasNews ? [] : recentEvents(run, nanos, 1, i => isObservation(run, i));
+  const [event] = run.scene.hasNews ? [] : recentEvents(run, nanos, 1, i => isTold(run, i));
   if (event === undefined || sentence?.at >= run.time[event]) return sentence;
-  return {at: run.time[event], text: `${run.nodes[run.node[event]]}: ${inPlainWords(run, event)}`};
+  return {at: run.time[event], text: run.sentences.get(event) ?? `${run.nodes[run.node[event]]}: ${inPlainWords(run, event)}`};
 }
 
 /** Says what the look of a node shows. */
@@ -31,10 +32,25 @@ function describeNode(run, moment, position) {
   const state = [node.outage || (node.isStarted ? 'running' : 'not started'), ...node.roles.map(role => role.label)].join(' and ');
   const when = event => ` at ${(run.time[event] / 1e9).toFixed(3)}\u00a0s`;
   return [`${node.name} is ${state}.`, ...describeLook(node.look, moment.nodes),
-    ...own(3, i => isObservation(run, i)).map(i => inPlainWords(run, i) + when(i)),
+    ...own(3, i => isTold(run, i)).map(i => (isRecord(run, i) && run.sentences.get(i) || inPlainWords(run, i)) + when(i)),
     ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${run.names[run.name[i]]} to ${run.nodes[run.link[i]]}${when(i)}`),
     ...own(1, i => run.kind[i] === run.DELIVER).map(i =>
         `last received ${run.names[run.name[run.link[i]]]} from ${run.nodes[run.node[run.link[i]]]}${when(i)}`)];
+}
+
+/** Shows the tables of the selected node, if they have changed. */
+function fillTables(parent, tables) {
+  if (parent.shown === tables) return;
+  parent.shown = tables;
+  parent.replaceChildren();
+  for (const {title, headings, rows} of tables ?? []) {
+    const table = make('table', parent);
+    make('caption', table, {textContent: title});
+    for (const cells of rows.length ? [headings, ...rows] : []) {
+      const row = make('tr', table);
+      cells.forEach(textContent => make(cells === headings ? 'th' : 'td', row, {textContent}));
+    }
+  }
 }
 
 /** Says what the stage leaves out, and how far the rumour has spread. */

@@ -54,7 +54,7 @@ function createStage(canvas) {
     if (ring && !partition) pen.arc(...ring.centre, ring.radius, 0, 2 * Math.PI);
     stroke(colour.grid, 3);
     pen.beginPath();
-    if (run.scene.links.length < 1500) run.scene.links.forEach(([from, to]) => addLine(nodes[from].point, nodes[to].point));
+    moment.links.forEach(([from, to]) => addLine(nodes[from].point, nodes[to].point));
     stroke(colour.grid, 1.5);
     pen.beginPath();
     for (const {parts: [senders, receivers]} of cuts.filter(cut => !cut.isPartition)) {

@@ -19,6 +19,7 @@ function createPlayer(parent, colours, onTime) {
   const types = make('div', side, {className: 'types'}), note = make('p', side, {className: 'note'});
   const choice = make('select', side, {onchange: () => select(Number(choice.value))});
   choice.setAttribute('aria-label', 'Node to describe');
+  const tables = make('div', side, {className: 'tables'});
   const state = make('p', side, {className: 'state'}), extras = make('div', side);
   const story = make('ol', side, {className: 'story'});
 
@@ -37,6 +38,7 @@ function createPlayer(parent, colours, onTime) {
     setText(narration, isCurrent ? sentence.text : '');
     fillGroups(moment, groups, colour);
     setText(note, describeStage(run, moment));
+    fillTables(tables, moment.nodes[selected]?.look.tables);
     setText(state, selected < 0 ? '' : describeNode(run, moment, selected).join('\n'));
     [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));
     onTime(moment.nanos, isMoved);
@@ -95,6 +97,7 @@ function createPlayer(parent, colours, onTime) {
   function select(node) {
     choice.value = selected = node;
     draw();
+    if (node >= 0) side.scrollTop = choice.offsetTop - side.offsetTop - (tables.children.length ? 0 : side.clientHeight / 2);
   }
 
   function onclick(event) {
@@ -133,7 +136,7 @@ function createPlayer(parent, colours, onTime) {
     root.hidden = false;
     controls.load(run, pace);
     choice.replaceChildren();
-    make('option', choice, {value: -1, textContent: 'Click a node to see its state'});
+    make('option', choice, {value: -1, textContent: player.hint});
     run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.nodes[node]}));
     choice.value = selected = selected < run.scene.places.length ? selected : -1;
     story.replaceChildren();
@@ -146,6 +149,8 @@ function createPlayer(parent, colours, onTime) {
   }
 
   const player = {
+    /** Tells the reader how to select a node. A page on which a click does more has its own words. */
+    hint: 'Click a node to see its state',
     /** Called with a node that was clicked, and the time. */
     onnode() {},
     /** Called with the sending and the identity of a message that was clicked. */
@@ -185,6 +190,7 @@ function createPlayer(parent, colours, onTime) {
       nodes: moment.nodes.map(({name, outage, roles, point, look, written = []}) =>
         ({name, outage, point, roles: roles.map(role => role.label), look, written})),
       marks: moment.marks.filter(mark => mark.point),
+      links: moment.links.map(ends => ends.map(node => run.nodes[node])),
       messages: moment.flights.map(({sent, share, isOver, point, type}) =>
         ({identity: identity(run, sent), share, isLost: isOver, point, look: run.look[type]}))},
   };

@@ -74,6 +74,8 @@ function readRun(bytes) {
     SEND, DELIVER, DROP,
     /** The events in the trail of a failure. A message is there by its sending. */
     inTrail: new Set(run.scene.trail?.flatMap(row => row.events)),
+    /** The algorithm's sentences about observations, by event. */
+    sentences: new Map(run.scene.sentences),
     /** Whether an event is the arrival or loss of a message. */
     isEnd: event => kind[event] === DELIVER || kind[event] === DROP,
     /** Whether an event is neither end of a message. */

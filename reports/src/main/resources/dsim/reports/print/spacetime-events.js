@@ -17,8 +17,14 @@ function readable(text) {
       .replace(/\b2000-01-01T([\d:.]+)Z/g, '$1').replaceAll('[]', 'none').replaceAll('[', '(').replaceAll(']', ')');
 }
 
-/** The subject of an event, in readable form. Only a text that is a record as a whole is put into words: the others are those of programs. */
-const inPlainWords = (run, event) => /^[A-Z]\w*\[.*[\]…]$/.test(content(run, event)) ? readable(content(run, event)) : content(run, event);
+/** Whether the text of an event is a record as a whole. Other texts come from programs. */
+const isRecord = (run, event) => /^[A-Z]\w*\[.*[\]…]$/.test(content(run, event));
+
+/** The subject of an event, in readable form. */
+const inPlainWords = (run, event) => isRecord(run, event) ? readable(content(run, event)) : content(run, event);
+
+/** Whether the fields of an event appear only when it is selected, because the algorithm tells its story in its own words. */
+const hidesFields = (run, event) => isRecord(run, event) && (run.sentences.size > 0 || run.scene.hasNews);
 
 /** Such as p1->p3 Election#2. */
 function identity(run, event) {
@@ -41,7 +47,8 @@ function identity(run, event) {
 
 function short(run, event) {
   const kind = run.kinds[run.kind[event]];
-  return kind === 'observation' || kind === 'timer' || kind === 'action' ? inPlainWords(run, event).slice(0, 60) : kind;
+  if (!['observation', 'timer', 'action'].includes(kind)) return kind;
+  return hidesFields(run, event) ? inWords(content(run, event).split('[')[0]) : inPlainWords(run, event).slice(0, 60);
 }
 
 function sentence(run, event) {
@@ -51,7 +58,7 @@ function sentence(run, event) {
     case 'deliver': return `${node} receives ${identity(run, sent)}`;
     case 'drop': return `${identity(run, sent)} is lost: ${run.names[run.name[event]]}`;
     case 'timer': return `the timer ${inPlainWords(run, event)} of ${node} fires`;
-    case 'observation': return `${node} reports ${inPlainWords(run, event)}`;
+    case 'observation': return isRecord(run, event) && run.sentences.get(event) || `${node} reports ${inPlainWords(run, event)}`;
     case 'storage': return `${node} uses its storage: ${inPlainWords(run, event)}`;
     case 'action': return `a client requests at ${node}: ${inPlainWords(run, event)}`;
     case 'start': return `${node} starts`;

@@ -64,7 +64,8 @@ public final class Animation {
             double ring = centre.getY() - toImage(Point2D.of(0, 0)).getY();
             svg.always(LoopingSvg.disc(centre, ring, "fill:none;stroke:var(--grid);stroke-width:3"));
         }
-        scene.layout.links().forEach(link -> svg.always(line(link.get(0), link.get(1), "class='grid'")));
+        scene.lines.forEach(
+                link -> svg.during(link.fromNanos(), link.toNanos(), line(link.from(), link.to(), "class='grid'")));
         scene.cuts.forEach(this::cut);
         looks.arrows();
         messages();

@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Appearance;
+import dsim.document.Table;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -52,6 +53,7 @@ final class AppearanceRecorder {
             String pointer,
             OptionalDouble turn,
             ImmutableList<String> path,
+            ImmutableList<Table> tables,
             Row row) {}
 
     /**
@@ -65,6 +67,8 @@ final class AppearanceRecorder {
 
     /** The changes of appearance, oldest first. */
     final List<Change> changes = new ArrayList<>();
+
+    final LinkRecorder links = new LinkRecorder();
 
     /** The sentences of each instant. */
     final NavigableMap<Long, String> news = new TreeMap<>();
@@ -121,6 +125,7 @@ final class AppearanceRecorder {
         if (!appearance.news().isEmpty()) {
             news.merge(nanos, Ascii.truncate(appearance.news(), TEXT_MAX, "…"), AppearanceRecorder::both);
         }
+        links.record(nanos, node, Lists.transform(appearance.links(), this::nameOf));
         Change change = new Change(nanos, node, state(appearance));
         Integer before = latest.get(node);
         if (before != null && changes.get(before).atNanos() == nanos) {
@@ -134,6 +139,8 @@ final class AppearanceRecorder {
     private static String both(String first, String second) {
         if (first.contains(second) || first.endsWith(MORE)) {
             return first;
+        } else if (second.startsWith(first + ",")) { // the second sentence continues the first
+            return second;
         }
         return first + (first.length() + second.length() < NEWS_MAX ? "; " + second : MORE);
     }
@@ -149,6 +156,7 @@ final class AppearanceRecorder {
                 appearance.pointer().map(this::nameOf).orElse(""),
                 appearance.turn(),
                 ImmutableList.copyOf(Lists.transform(appearance.path(), this::nameOf)),
+                appearance.tables(),
                 new Row(
                         cut(appearance.cellsTitle(), TEXT_MAX),
                         skipped,

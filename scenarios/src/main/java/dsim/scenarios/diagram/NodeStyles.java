@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import dsim.reports.print.SpaceTimePage;
 import dsim.scenarios.diagram.AppearanceRecorder.Change;
 import dsim.scenarios.diagram.AppearanceRecorder.Row;
 import dsim.scenarios.diagram.AppearanceRecorder.State;
@@ -182,6 +183,9 @@ final class NodeStyles {
             json.put("place", Scene.json(at));
             json.put("isOnRing", state.turn().isPresent());
         });
+        if (!state.tables().isEmpty()) {
+            json.put("tables", Lists.transform(state.tables(), SpaceTimePage::json));
+        }
         if (!row.title().isEmpty()) {
             json.put(
                     "row",

@@ -26,6 +26,9 @@ final class RecordedEvent {
     /** The event that sent the message, or that set the timer; this event if there is none. */
     RecordedEvent cause = this;
 
+    /** What the algorithm's narrator says about an observation; may be empty. */
+    String sentence = "";
+
     /** The position in the diagram; negative if the event was removed. */
     int index;
 

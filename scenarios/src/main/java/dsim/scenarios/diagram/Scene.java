@@ -2,6 +2,7 @@ package dsim.scenarios.diagram;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
@@ -37,6 +38,7 @@ final class Scene {
     final StageLayout layout;
     final List<Cut> cuts;
     final NodeStyles looks;
+    final List<LinkRecorder.Line> lines;
     final Captions captions;
 
     /** The types of messages that are sent steadily, by their position in the recorder's names. */
@@ -55,6 +57,7 @@ final class Scene {
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
         this.cuts = Cut.of(result);
         this.looks = new NodeStyles(recorded.appearances, names, nodes.size(), layout);
+        this.lines = recorded.appearances.links.lines(names, nodes.size(), layout);
         this.captions = new Captions(recorded, result, cuts);
         this.heartbeats = heartbeats();
         this.pace = new Pace(flights(), captions.listed().keySet(), result.virtualNanos());
@@ -156,6 +159,10 @@ final class Scene {
                 .put("width", Math.round(1000 * layout.width()))
                 .put("ring", layout.hasRing() ? json(layout.middle()) : List.of())
                 .put("links", layout.links())
+                .put(
+                        "lines",
+                        Lists.transform(
+                                lines, line -> List.of(line.from(), line.to(), line.fromNanos(), line.toNanos())))
                 .put("looks", looks.json())
                 .put("heartbeats", ImmutableList.copyOf(heartbeats))
                 .put("pace", pace.json())
@@ -166,6 +173,12 @@ final class Scene {
                 .put("onset", onsetNanos)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
                 .put("narration", json(recorded.narration))
+                .put(
+                        "sentences",
+                        recorded.events.stream()
+                                .filter(event -> !event.sentence.isEmpty())
+                                .map(event -> List.of(event.index, PlainText.escaped(event.sentence)))
+                                .toList())
                 .put("cuts", cuts.stream().map(this::json).toList())
                 .buildOrThrow();
     }

@@ -51,7 +51,10 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
     /** The greatest total length of all different texts. */
     private static final int TEXTS_MAX = 1 << 25;
 
-    /** Later events are described by their own text. */
+    /** Later events get no sentence. */
+    private static final int NARRATED_MAX = 20_000;
+
+    /** The number of instants that get a sentence below the picture. */
     private static final int SENTENCES_MAX = 2000;
 
     private record Timer(int node, Object timer) {}
@@ -101,6 +104,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
     private final Map<String, Integer> nameIds = new HashMap<>();
     private final Map<String, Integer> textIds = new HashMap<>();
     private int textLength;
+    private int narrated;
     private Object lastSubject = "";
     private int lastText;
 
@@ -242,9 +246,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
 
     @Override
     public void on(TraceEvent event) {
-        if (narrator.isPresent() && narration.size() < SENTENCES_MAX) {
-            narrator.get().sentence(event).ifPresent(sentence -> narration.put(event.timeNanos(), cut(sentence)));
-        }
+        String sentence = narrate(event);
         appearances.on(event);
         onset.on(event);
         if (isUnaddressed(event)) {
@@ -269,12 +271,28 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
                 handle(event, timer);
             }
             case FAULT, FAULT_END, PERSIST, CLOCK, CLOSE -> {}
-            case OBSERVATION, STORAGE -> add(event);
+            case OBSERVATION -> add(event).ifPresent(observation -> observation.sentence = sentence);
+            case STORAGE -> add(event);
             default -> handle(event, add(event));
         }
         if (messages > MESSAGES_MAX || events.size() > EVENTS_MAX) {
             thin();
         }
+    }
+
+    /** Adds the narrator's sentence about an event to the narration, and returns it. Empty if there is none. */
+    private String narrate(TraceEvent event) {
+        if (narrator.isEmpty() || narrated == NARRATED_MAX) {
+            return "";
+        }
+        String sentence = cut(narrator.get().sentence(event).orElse(""));
+        if (!sentence.isEmpty()) {
+            narrated++;
+            if (narration.size() < SENTENCES_MAX) {
+                narration.put(event.timeNanos(), sentence);
+            }
+        }
+        return sentence;
     }
 
     @Override

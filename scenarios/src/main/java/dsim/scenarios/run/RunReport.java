@@ -168,8 +168,9 @@ public final class RunReport {
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
         List<Section> story = FailureStory.in(result);
         List<Section> results = diagram.isPresent() && story.isEmpty() ? tablesOfAnswer() : List.of();
+        results.stream().filter(RunReport::isIntroduction).forEach(all::add);
         diagram.ifPresent(all::add);
-        all.addAll(results);
+        results.stream().filter(each -> !isIntroduction(each)).forEach(all::add);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
         story.stream().filter(each -> !(each instanceof Answer)).forEach(all::add);
         result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
@@ -194,13 +195,24 @@ public final class RunReport {
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
     }
 
-    /** The tables of the report that its short answer shows too. A page has them next to the player. */
+    /** The tables of the report that its short answer shows too, in full or in part. A page has them next to the player. */
     private List<Section> tablesOfAnswer() {
         List<Section> own = ImmutableList.copyOf(Iterables.concat(result.sections(), sections));
-        List<Section> evidence = Answer.in(own).evidence();
-        return own.stream()
-                .filter(section -> section instanceof Table && evidence.contains(section))
+        List<Table> shown = Answer.in(own).evidence().stream()
+                .filter(Table.class::isInstance)
+                .map(Table.class::cast)
                 .toList();
+        return own.stream()
+                .filter(section -> section instanceof Table table
+                        && shown.stream()
+                                .anyMatch(brief -> brief.columns().equals(table.columns())
+                                        || brief.rows().equals(table.rows())))
+                .toList();
+    }
+
+    /** A comparison of before and after shows what the messages of the run are about, so it stands above the player. */
+    private static boolean isIntroduction(Section section) {
+        return section.key().equals("beforeAndAfter");
     }
 
     /** The sections that a command has added are its result, unless they contain an answer. */

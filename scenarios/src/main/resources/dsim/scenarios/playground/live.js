@@ -197,6 +197,7 @@
   const toggleNode = (node, nanos) =>
       edit('faults+', `{at: ${seconds(Math.ceil((nanos + 1) / 1e5) * 1e5)}, ${node.outage === 'down' ? 'restart' : 'crash'}: ${node.name}}`);
 
+  player.hint = 'Shift-click a node to see its state';
   player.onnode = (node, nanos) => steps.length && toggleNode(node, nanos);
   player.onmessage = (sent, message) => steps.length && message.includes('#') && edit('faults+', `{lose: ${message}}`);
 

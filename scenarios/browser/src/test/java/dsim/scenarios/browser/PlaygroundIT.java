@@ -28,7 +28,9 @@ class PlaygroundIT extends WithVisitor {
         visitor.sees("$('textarea').value.includes('" + words + "')");
     }
 
-    @Test
+    @Test void saysThatOnlyAShiftClickShowsANode() { visitor.sees("text('.side option').startsWith('Shift-click')"); }
+
+@Test
     void everyFieldTakesEveryCharacter() {
         StringBuilder printable = new StringBuilder();
         for (char each = '~'; each >= ' '; each--) {

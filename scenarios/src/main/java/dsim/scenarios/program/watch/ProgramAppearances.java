@@ -1,6 +1,7 @@
 package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
@@ -12,9 +13,11 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Shows what the rules of {@code watch:} have read of each program: the text of {@code show}, or else its facts. */
@@ -23,6 +26,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
     /** The known facts about one process. */
     private static final class Facts {
         private final List<String> locks = new ArrayList<>();
+        private final Set<String> neighbours = new LinkedHashSet<>();
         private String shown = "";
         private String decision = "";
         private String delivery = "";
@@ -50,6 +54,11 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
             programs.put(node, new Facts());
         }
         Facts own = programs.get(node);
+        if (event.subject() instanceof ProgramObservation.Unlinked link) {
+            Maps.filterKeys(programs, other -> other.host().equals(link.node()))
+                    .values()
+                    .forEach(other -> other.neighbours.remove(node.host()));
+        }
         String news = own == null ? "" : learn(own, event.subject());
         Map<Address, Appearance> all = new LinkedHashMap<>();
         programs.forEach((each, facts) ->
@@ -83,6 +92,10 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         } else if (observation instanceof Property.Released released) {
             facts.locks.remove(released.lock());
             return " has " + observation;
+        } else if (observation instanceof ProgramObservation.Linked link) {
+            facts.neighbours.add(link.node());
+        } else if (observation instanceof ProgramObservation.Unlinked link) {
+            facts.neighbours.remove(link.node());
         } else if (observation instanceof ProgramObservation.Unsynced) {
             return " " + observation;
         } else if (observation instanceof ProgramObservation.Raised) {
@@ -107,7 +120,10 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         List<String> parts =
                 new ArrayList<>(List.of(following, holding, facts.decision, facts.delivery, facts.state, facts.end));
         parts.removeIf(String::isEmpty);
-        Appearance plain = Appearance.of(facts.shown.isEmpty() ? String.join(", ", parts) : facts.shown);
+        Appearance plain = Appearance.of(facts.shown.isEmpty() ? String.join(", ", parts) : facts.shown)
+                .links(facts.neighbours.stream()
+                        .map(host -> Address.of(host, 0))
+                        .toList());
         Appearance appearance = leader.map(plain::pointer).orElse(plain).share(holding.isEmpty() ? 0 : 1);
         if (facts.hasRaised) {
             return appearance.wrong("has raised an exception");
