@@ -30,6 +30,7 @@ import dsim.algorithms.bitcoin.peer.BitcoinPeer;
 import dsim.algorithms.bitcoin.peer.PeerConfig;
 import dsim.algorithms.bitcoin.peer.ServeOptions;
 import dsim.algorithms.bitcoin.report.BlockOptions;
+import dsim.algorithms.bitcoin.report.ClientReport;
 import dsim.algorithms.bitcoin.report.FetchReport;
 import dsim.algorithms.bitcoin.report.FileReport;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage;
@@ -38,14 +39,11 @@ import dsim.check.Condition;
 import dsim.check.Measurement;
 import dsim.codec.Deadlines;
 import dsim.codec.Transport;
-import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** {@code run: bitcoin-client} and {@code run: bitcoin-peer}. */
@@ -92,7 +90,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         Fetches::duration))
                 .metric(FETCHES.metric(
                         "peers.failed", COUNT, "peers that did not deliver the block, by reason", Fetches::failures))
-                .answer(Bitcoin::answer)
+                .report("bitcoin-block", ClientReport::new)
                 .narrator(BitcoinNarration.SENTENCES)
                 .appearances(run -> BitcoinAppearances::ofClient)
                 .live(
@@ -203,23 +201,6 @@ public final class Bitcoin implements AlgorithmProvider {
 
     private static MetricDefinition spread(String name, String doc, ToDoubleFunction<BlockSpread> number) {
         return SPREAD.metric(name, COUNT, doc, spread -> Measurement.of(1, number.applyAsDouble(spread)));
-    }
-
-    private static String answer(Function<String, Measurement> metric) {
-        OptionalDouble seconds = metric.apply("fetch.duration").value();
-        Measurement failures = metric.apply("peers.failed");
-        long failed = (long) failures.value().orElse(0);
-        long clients = metric.apply("fetch.duration").samples();
-        return (seconds.isEmpty()
-                        ? "No client gets its block"
-                        : (clients == 1
-                                        ? "A client gets its block after "
-                                        : clients + " clients get their blocks within ")
-                                + Numbers.seconds(seconds.getAsDouble()))
-                + (failed == 0
-                        ? "."
-                        : "; " + Numbers.counted(failed, "attempt") + (failed == 1 ? " fails (" : " fail (")
-                                + String.join(", ", failures.parts().keySet()) + ").");
     }
 
     /** An attempt to connect must time out well before the handshake does, or an unreachable peer would count as silent. */

@@ -1,7 +1,6 @@
 scenario: bitcoin-tampered-unvalidated
 format: 1
-question: >
-  The same fifty nodes do not validate blocks. How far does the tampered block spread?
+question: How far does a tampered block spread among fifty nodes that do not validate it?
 expected: >
   The tampered block under the original header has the hash of the original block, so every node accepts it as block 151. The original
   is then ignored as already known. Validation stops tampered blocks, not the network.

@@ -36,10 +36,7 @@ import dsim.algorithms.chord.protocol.ChordMessage.Request;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.check.Linearizable;
-import dsim.check.Measurement;
-import dsim.document.Numbers;
 import java.time.Duration;
-import java.util.function.Function;
 
 /** {@code run: chord}, and clients that store a table or ask for a value. */
 @AlgorithmProvider.Names({"chord", "chord-store", "chord-query"})
@@ -173,7 +170,6 @@ public final class Chord implements AlgorithmProvider {
                         run -> new LookupStatistics(),
                         Trait.INVARIANT)
                 .history(Linearizable.Model.MAP)
-                .answer(Chord::answer)
                 .metric(LOOKUPS.metric(
                         "chord.path-length",
                         COUNT,
@@ -191,11 +187,9 @@ public final class Chord implements AlgorithmProvider {
                         LookupStatistics::failures))
                 .metric(RING.metric("chord.keys", COUNT, "entries that each member owns at the end", RingView::load))
                 .metric("chord.maintenance", COUNT, "repair messages per node and second", Maintenance::new)
-                .report(
-                        "chord-ring",
-                        run -> new RingReport(run.config().format().space()))
+                .report("chord-ring", run -> new RingReport(run.config()))
                 .appearances(run -> new ChordAppearances(
-                        run.config().format().space(),
+                        run.config(),
                         run.nodes(),
                         run.groups().stream().anyMatch(group -> group.config().virtual() > 1)))
                 .problem(ChordConfig::problem)
@@ -213,18 +207,6 @@ public final class Chord implements AlgorithmProvider {
                                 .observer(request -> new LiveMember(request.config())))
                 .revision(3, "a newcomer of a course's dialect does not wait for its own update")
                 .build();
-    }
-
-    private static String answer(Function<String, Measurement> metric) {
-        Measurement hops = metric.apply("chord.path-length");
-        double failures = metric.apply("chord.failures").value().orElse(0);
-        String mean = Numbers.significant(hops.value().orElse(0), 3);
-        return hops.value().isEmpty()
-                ? ""
-                : "A lookup takes " + mean + (mean.equals("1") ? " hop" : " hops")
-                        + " on average, not counting the last hop to the owner. "
-                        + (failures == 0 ? "All lookups find" : Numbers.percent(failures) + " of the lookups miss")
-                        + " the owner of the key.";
     }
 
     /**

@@ -1,6 +1,6 @@
 scenario: chord-join-and-query
 format: 1
-question: Ten nodes join one after the other. Values are stored through one node and read through another. Does each arrive?
+question: Nodes join a ring. Can each stored value be read through another node?
 expected: >
   Yes. A newcomer finds its place through the first node and takes over the keys before it, so every key is found at its owner.
   The ring is in order when all have joined.
@@ -25,6 +25,6 @@ expect:
   - {finally: successors-right}
   - {finally: keys-at-their-owner}
   - {always: lookups-right}
-  - {linearizable: map, says: "Every read that is answered returns the latest value of its key."}
+  - {linearizable: map}
 
 measure: [chord.path-length, chord.keys, chord.maintenance]

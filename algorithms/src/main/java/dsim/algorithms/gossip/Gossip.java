@@ -6,6 +6,7 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.gossip.lab.Lab;
+import dsim.algorithms.gossip.metrics.GossipAppearances;
 import dsim.algorithms.gossip.metrics.GossipMetrics;
 import dsim.algorithms.gossip.protocol.GossipMessage;
 import dsim.algorithms.gossip.protocol.GossipNarration;
@@ -49,6 +50,7 @@ public final class Gossip implements AlgorithmProvider {
                 .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .transport(config -> transport(config.transport()))
                 .server()
+                .appearances(GossipAppearances::new)
                 .narrator(GossipNarration.SENTENCES)
                 .build();
     }
@@ -67,7 +69,7 @@ public final class Gossip implements AlgorithmProvider {
                 .example("nodes: {seed: {run: gossip-seed, count: 3}, p: {run: gossip-peer, count: 7}}")
                 .transport(config -> transport(config.transport()))
                 .action("say", "makes a peer originate one more message", new GossipMessage.Say())
-                .with(GossipMetrics.ofNetworks())
+                .with(GossipMetrics.ofNetworks(PeerConfig::detection))
                 .with(GossipMetrics.ofLinks())
                 .revision(2, "with misses: 1, a neighbour that answers before the next request is alive")
                 .revision(3, "the list of a crashed seed does not count", "seeds.wrong-degrees", "gossip.false-deaths")

@@ -1,6 +1,6 @@
 scenario: gossip-churn
 format: 1
-question: 40 peers crash and restart for four minutes, some without their state. Do the seeds keep correct lists, and does the overlay stay connected?
+question: Peers crash and restart. Do the seeds' lists and the overlay stay intact?
 expected: >
   Neighbours detect a crash within 41 s, report it, and look for new neighbours. So the overlay is connected at the end, and the
   seeds list correct degrees at most 75 s after a crash. A peer misses messages only while dead neighbours isolate it: for any

@@ -33,7 +33,6 @@ expect:
   - {always: no-duplicate-delivery}
   - {always: no-false-deaths}
   - {eventually: everyone-heard}
-  - {eventually: dead-reported, within: 41.1s, after: crash,
-     says: "A seed removes the crashed peer within {value}."}
+  - {eventually: dead-reported, within: 41.1s, after: crash}
   - {at: end, metric: gossip.coverage, min: 100%}
   - {at: end, metric: gossip.detection, min: 28s, max: 41.1s, as-written: true}

@@ -65,6 +65,7 @@ class BitcoinLiveIT {
                 network,
                 ImmutableList.copyOf(peers),
                 height,
+                Optional.empty(),
                 wait,
                 headersWithin,
                 wait,

@@ -72,6 +72,7 @@ public final class BitcoinWorld {
                 network,
                 peers,
                 height,
+                Optional.empty(),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(30),

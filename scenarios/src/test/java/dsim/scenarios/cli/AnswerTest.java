@@ -38,6 +38,7 @@ class AnswerTest {
                 "run bully-leader-crash --seed 7",
                 "run bully-storm-then-calm",
                 "run gossip-classroom",
+                "run bitcoin-lab",
                 "run raft-leader-crash",
                 "run arbitrage-skewed-clocks",
                 "run gcd-greetings",
@@ -190,7 +191,7 @@ class AnswerTest {
             berkeley-three-clocks        | second +1500 s -1200 s +300 s
             gcd-greetings                | with answers from 2 of 5 members
             uppercase-server-down        | Over TCP, tcp gives up after 20 ms: connection refused.
-        bitcoin-tampered-unvalidated | all 50 linked nodes have the same best block, and its chain is tampered.
+        bitcoin-tampered-unvalidated | all 50 linked nodes have the same tampered chain.
         torrent-free-riders          | In group free, the file reaches 5 of 5 nodes
         arbitrage-skewed-clocks      | fast 0 632 0
         uppercase-two-clients        | client2 has its answer after 2.04 s

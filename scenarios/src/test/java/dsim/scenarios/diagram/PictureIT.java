@@ -261,6 +261,36 @@ class PictureIT {
         assertTrue(partial > 0);
     }
 
+    /** The half graph of n peers has n² / 4 links. The crashed peer has two of them. */
+    @Test
+    void drawsALinkOfGossipOnlyWhileItExists() throws Exception {
+        run("gossip-classroom");
+
+        JsonNode seen = open(
+                "[0.5, 4.5, 6.5, 60, 119].map(at => new Set(drawnAt(at).links.map(ends => ends.sort().join())).size)",
+                "['joins', 'missed', 'reports', 'removes'].map(word => document.querySelector('.story').textContent.split(word).length - 1)");
+
+        assertEquals("[0,4,9,25,23]", seen.get(0).toString());
+        assertEquals("[10,6,2,1]", seen.get(1).toString());
+    }
+
+    @Test
+    void describesAChordNodeByItsFingersAndKeys() throws Exception {
+        run("chord-join-and-query");
+
+        JsonNode seen = open(
+                "drawnAt(59).nanos",
+                "Object.assign(document.querySelector('.side select'), {value: 7}).dispatchEvent(new Event('change'))",
+                "[...document.querySelectorAll('.tables table')].map(table => [...table.rows].slice(1).map(row => row.lastChild.textContent))",
+                "document.querySelector('.state').textContent");
+
+        assertEquals(List.of("n2", "n9", "n6"), texts(seen.at("/2/0")));
+        assertEquals(List.of("owner", "owner"), texts(seen.at("/2/1")));
+        assertTrue(
+                seen.get(3).asString().contains("remove breezyreid"),
+                seen.get(3).asString());
+    }
+
     @Test
     void coloursTheBestBlocksOfBitcoin() throws Exception {
         run("bitcoin-side-branch");

@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,30 @@ class LiveBitcoinIT {
                     "refused", report.get("failed-peers").get(0).get("failure").asString());
             assertEquals(
                     !family.equals("btcd"), report.get("source").get("linked").asBoolean());
+        });
+    }
+
+    /** Core disconnects after each invalid version, so the live run waits for no timeout. */
+    @ParameterizedTest
+    @ValueSource(strings = {"4102317", "4100151"})
+    void answersAsTheSimulatedLabDoes(String id) throws Exception {
+        JsonNode simulated = json(
+                Shell.in(directory).run("run", "bitcoin-lab", "--set", "nodes.client.params.su-id=" + id, "--json"));
+
+        serving(ImmutableMap.of("network", "regtest-extended"), node -> {
+            JsonNode live =
+                    json(live(node + " --network regtest --su-id " + id + " --submit --verdict-within 5min --json"));
+
+            for (String fact :
+                    List.of("transaction", "output", "value", "old-payee", "new-payee", "old-hash", "new-hash")) {
+                assertEquals(live.requiredAt("/tampering/" + fact), simulated.at("/tampering/" + fact));
+            }
+            assertEquals(live.required("differences"), simulated.get("differences"));
+            for (String column : List.of("block", "hash", "reaction")) {
+                assertEquals(
+                        live.required("peers").findValues(column),
+                        simulated.get("peers").findValues(column));
+            }
         });
     }
 

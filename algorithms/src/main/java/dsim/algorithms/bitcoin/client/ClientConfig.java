@@ -6,6 +6,7 @@ import dsim.algorithm.Param;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.script.Payee;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Parameters of a client. */
 public record ClientConfig(
@@ -17,6 +18,9 @@ public record ClientConfig(
 
         @Param(value = "height of the block to fetch", byDefault = "170", min = "0", max = "10000000")
         int height,
+
+        @Param(value = "student id; replaces the height by the id modulo 10,000", min = "0")
+        Optional<Long> suId,
 
         @Param(value = "timeout of the handshake and of each answer", byDefault = "10s", min = "1ms")
         Duration answerWithin,
@@ -42,6 +46,9 @@ public record ClientConfig(
 
         Submission submission) {
 
+    /** Student ids select one of so many heights. */
+    public static final int HEIGHTS = 10_000;
+
     /**
      * Checks the new payee.
      *
@@ -49,5 +56,10 @@ public record ClientConfig(
      */
     public ClientConfig {
         Payee.parse(submission.to(), network);
+    }
+
+    /** The height of the block to fetch. */
+    public int wantedHeight() {
+        return suId.map(id -> (int) (id % HEIGHTS)).orElse(height);
     }
 }

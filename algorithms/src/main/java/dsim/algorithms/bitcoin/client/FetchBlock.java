@@ -76,7 +76,7 @@ final class FetchBlock implements PeerTask {
         this.onFetched = onFetched;
         this.onFailure = onFailure;
         this.chain = new HeaderChain(config.network());
-        this.wanted = config.height();
+        this.wanted = config.wantedHeight();
         this.searchedDownTo = wanted;
     }
 

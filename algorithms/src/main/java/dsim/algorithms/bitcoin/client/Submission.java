@@ -42,7 +42,7 @@ public record Submission(
         String to) {
 
     /** Limit for mining. On regtest, two attempts are enough on average. */
-    private static final long TRIES_MAX = 100_000;
+    public static final long TRIES_MAX = 100_000;
 
     /**
      * The versions to submit, in the order of {@link Step}.

@@ -83,7 +83,7 @@ final class SubmitBlock implements PeerTask {
 
     @Override
     public int startHeight() {
-        return config.height();
+        return config.wantedHeight();
     }
 
     @Override

@@ -65,7 +65,8 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
                     node,
                     tips.getOrDefault(node, Appearance.of(""))
                             .news(node.host() + " rejects a block from "
-                                    + block.from().name()));
+                                    + block.from().name() + ": "
+                                    + block.misbehavior().inWords()));
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             tips.remove(node);
         }
@@ -125,7 +126,7 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
             Appearance sender = Appearance.of((offer.isTampered() ? "forges: " : "submits: ") + offer.offer())
                     .pointer(offer.peer())
                     .news(node + " submits " + (offer.isTampered() ? "a tampered" : "the original") + " block to "
-                            + offer.peer().name());
+                            + offer.peer().name() + (offer.isTampered() ? " (" + offer.offer() + ")" : ""));
             own = Optional.of(offer.isTampered() ? sender.wrong("forger: has submitted a tampered block") : sender);
         }
         return own.map(appearance -> ImmutableMap.of(event.node(), appearance)).orElse(ImmutableMap.of());

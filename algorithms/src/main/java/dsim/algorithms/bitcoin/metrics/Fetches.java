@@ -9,11 +9,13 @@ import dsim.algorithms.bitcoin.client.Failure;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,6 +68,23 @@ public final class Fetches implements Condition {
                 ? Measurement.NONE
                 : Measurement.of(served.size(), longestNanos / NANOS)
                         .without(Sets.difference(startedAt.keySet(), served));
+    }
+
+    /** Says how long the clients have needed, and how many attempts have failed. */
+    public String inWords() {
+        OptionalDouble seconds = duration().value();
+        long failed = (long) failures().value().orElse(0);
+        int clients = served.size();
+        return (seconds.isEmpty()
+                        ? "No client gets its block"
+                        : (clients == 1
+                                        ? "A client gets its block after "
+                                        : clients + " clients get their blocks within ")
+                                + Numbers.seconds(seconds.getAsDouble()))
+                + (failed == 0
+                        ? "."
+                        : "; " + Numbers.counted(failed, "attempt") + (failed == 1 ? " fails (" : " fail (")
+                                + String.join(", ", failures().parts().keySet()) + ").");
     }
 
     /** The number of peers that did not deliver the block, by reason. */

@@ -36,8 +36,8 @@ public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
         }
         return switch (spread.tipCount()) {
             case 1 ->
-                "At the end, all " + spread.nodes() + " linked nodes have the same best block"
-                        + (spread.tampered().isEmpty() ? "." : ", and its chain is tampered.");
+                "At the end, all " + spread.nodes() + " linked nodes have the same "
+                        + (spread.tampered().isEmpty() ? "best block." : "tampered chain.");
             default -> "At the end, the nodes have " + spread.tipCount() + " different best blocks.";
         };
     }

@@ -72,6 +72,17 @@ public enum Misbehavior {
         this.rejectText = rejectText;
     }
 
+    /** Why a node refuses a block or a message, as a clause. */
+    public String inWords() {
+        return switch (this) {
+            case MERKLE_ROOT -> "the merkle root does not match the transactions";
+            case WITNESS_COMMITMENT -> "the witness commitment does not match";
+            case PROOF_OF_WORK -> "its hash is above the target";
+            case SCRIPTS -> "a signature or script no longer fits";
+            default -> rejectText;
+        };
+    }
+
     /** The reaction of an implementation. */
     public Reaction reactionOf(NodeProfile profile) {
         return Objects.requireNonNull(reactions.get(profile));

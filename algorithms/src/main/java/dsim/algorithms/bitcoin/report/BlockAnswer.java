@@ -16,6 +16,8 @@ import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.document.Value;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** The block before and after the change, and the verdict of nodes on it, in a few lines. */
@@ -51,7 +53,7 @@ final class BlockAnswer {
                         shown == all.size() ? "Transactions" : "The first " + shown + " transactions (--all lists all)",
                         IntStream.range(0, shown).boxed().toList())
                 .numbers("", "index", index -> index)
-                .words("", "id", index -> ends(all.get(index).txid()))
+                .words("", "transaction", index -> ends(all.get(index).txid()))
                 .words(
                         "",
                         "inputs",
@@ -82,27 +84,37 @@ final class BlockAnswer {
                 .orElse("");
     }
 
-    /** The fields that depend on the changed output, from the payee to the rules that nodes check. */
-    static Table beforeAndAfter(TamperedBlock it, Validation original, List<String> payees) {
+    /** A table whose headings say enough, for an answer that has to fit one screen. */
+    static Table withoutTitle(Table table) {
+        return new Table("", "", table.columns(), table.leading(), table.rows());
+    }
+
+    /**
+     * The fields that depend on the changed output, from the payee to the block's hash.
+     *
+     * @param original the validation of the original block, if the table is to end with the rules that nodes check
+     */
+    static Table beforeAndAfter(
+            TamperedBlock it, OptionalInt height, Optional<Validation> original, List<String> payees) {
         Tampering tampering = it.tampering();
         Block before = tampering.original();
         Block after = tampering.last().block();
-        return Table.titled(
-                        "",
+        Table.Builder table = Table.titled(
+                        "beforeAndAfter",
                         "The block before and after the change",
-                        Column.words("", "field"),
-                        Column.words("", "original"),
-                        Column.words("", "tampered"))
+                        Column.words("field", height.isPresent() ? "block " + height.getAsInt() : "field"),
+                        Column.words("original", "original"),
+                        Column.words("tampered", "tampered"))
                 .row("payee", ends(payees.get(0)), ends(payees.get(1)))
                 .row("transaction", ends(tampering.oldTxid()), ends(tampering.newTxid()))
                 .row(
                         "merkle root",
                         ends(before.header().merkleRoot()),
                         ends(after.header().merkleRoot()))
-                .row("block hash", ends(before.hash()), ends(after.hash()))
-                .row("proof of work", work(before), work(after))
-                .row("nodes", reaction(original), reaction(it.last()))
-                .build();
+                .row("block hash", ends(before.hash()), ends(after.hash()));
+        original.ifPresent(validation -> table.row("proof of work", work(before), work(after))
+                .row("nodes", reaction(validation), reaction(it.last())));
+        return table.build();
     }
 
     private static String work(Block block) {

@@ -6,6 +6,8 @@ import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Script;
+import dsim.algorithms.bitcoin.client.ClientConfig;
+import dsim.algorithms.bitcoin.client.Submission;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.script.Payee;
 import dsim.algorithms.bitcoin.tamper.Redirection;
@@ -68,9 +70,6 @@ public record BlockOptions(
         @Param(value = "saves the first blocks of main for scenarios and serve", byDefault = "false")
         boolean saveBlocks) {
 
-    /** Student ids select one of so many heights. */
-    private static final int HEIGHTS = 10_000;
-
     public BlockOptions {
         if (height.isPresent() && suId.isPresent()) {
             throw new IllegalArgumentException("--height and --su-id cannot be combined");
@@ -89,11 +88,35 @@ public record BlockOptions(
         }
     }
 
+    /** The options that make the same change as a client of a scenario. */
+    static BlockOptions of(ClientConfig client) {
+        Submission change = client.submission();
+        boolean mines = client.network().hasTrivialWork()
+                && change.show().orElse(ImmutableList.of()).contains(Step.MINED);
+        return new BlockOptions(
+                /* peers= */ Optional.empty(),
+                Optional.of(client.network()),
+                OptionalInt.of(client.wantedHeight()),
+                /* suId= */ Optional.empty(),
+                /* modulo= */ OptionalInt.empty(),
+                /* index= */ OptionalInt.empty(),
+                change.tx(),
+                change.output(),
+                Optional.of(change.to()),
+                mines,
+                Submission.TRIES_MAX,
+                /* noTamper= */ false,
+                /* submit= */ true,
+                /* yesOnMain= */ false,
+                /* all= */ false,
+                /* saveBlocks= */ false);
+    }
+
     OptionalInt wantedHeight() {
         if (saveBlocks) {
             return OptionalInt.of(MainBlocks.HEIGHT);
         }
-        return suId.isPresent() ? OptionalInt.of((int) (suId.get() % modulo.orElse(HEIGHTS))) : height;
+        return suId.isPresent() ? OptionalInt.of((int) (suId.get() % modulo.orElse(ClientConfig.HEIGHTS))) : height;
     }
 
     /**

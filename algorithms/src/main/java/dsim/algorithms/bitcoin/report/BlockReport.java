@@ -74,7 +74,7 @@ final class BlockReport {
     private final Validation validation;
     private final ChainCoins coins;
     private Optional<BlockHeader> next = Optional.empty();
-    private Optional<Table> reactions = Optional.empty();
+    private Reactions reactions = new Reactions();
     private ImmutableList<Section> source = ImmutableList.of();
 
     /** Creates a report. The origin consists of the arguments of {@code live bitcoin} that name the peer or the file. */
@@ -94,8 +94,8 @@ final class BlockReport {
     }
 
     /** Sets the reactions of peers to the tampered block. */
-    BlockReport reactions(Table table) {
-        reactions = Optional.of(table).filter(each -> !each.rows().isEmpty());
+    BlockReport reactions(Reactions observed) {
+        reactions = observed;
         return this;
     }
 
@@ -125,10 +125,8 @@ final class BlockReport {
                         context.height().isPresent() ? Value.of(context.height().getAsInt()) : Value.NONE),
                 new Fact("valid", "", validation.isValid())));
         tampered.ifPresent(it -> {
-            Table steps = steps(it);
-            sections.add(beforeAndAfter(it), change(it, steps)).add(steps);
-            reactions.ifPresent(sections::add);
-            sections.add(differences(it.tampering()))
+            sections.add(beforeAndAfter(it))
+                    .addAll(details(it))
                     .add(nextBlock(it))
                     .add(new Listing(
                             "tampered-block",
@@ -146,7 +144,9 @@ final class BlockReport {
         Optional<Command> retry = tampered.filter(it -> validation.isValid() && it.isUndetected())
                 .flatMap(TamperedBlock::unluckyPayee)
                 .map(this::commandWith);
-        sections.add(answer(tampered, retry.isPresent()));
+        sections.add(tampered.filter(any -> validation.isValid())
+                .map(it -> answer(it, retry.isPresent()))
+                .orElseGet(() -> Answer.of(BlockAnswer.origin(network())).showing(blockFacts(), shortTransactions())));
         return new Document(
                 title(),
                 validation.isValid() ? (tampered.isPresent() ? Status.NONE : Status.PASS) : Status.FAIL,
@@ -154,6 +154,26 @@ final class BlockReport {
                 sections.build(),
                 Optional.empty(),
                 retry.map(ImmutableList::of).orElse(ImmutableList.of()));
+    }
+
+    /** The answer and the details of the change, for the report of a scenario. */
+    ImmutableList<Section> sectionsOfRun() {
+        TamperedBlock it = TamperedBlock.of(options, block, context, share -> true);
+        return ImmutableList.<Section>builder()
+                .add(beforeAndAfter(it), reactions.brief(), BlockAnswer.transactions(block, true))
+                .addAll(details(it))
+                .add(answer(it, false))
+                .build();
+    }
+
+    private ImmutableList<Section> details(TamperedBlock it) {
+        Table steps = steps(it);
+        ImmutableList.Builder<Section> sections =
+                ImmutableList.<Section>builder().add(change(it, steps), steps);
+        if (!reactions.isEmpty()) {
+            sections.add(reactions.table());
+        }
+        return sections.add(differences(it.tampering())).build();
     }
 
     private Command commandWith(Script payee) {
@@ -178,21 +198,19 @@ final class BlockReport {
 
     // ---- verdict
 
-    private Answer answer(Optional<TamperedBlock> tampered, boolean suggestsPayee) {
-        if (tampered.isEmpty() || !validation.isValid()) {
-            return Answer.of(BlockAnswer.origin(network())).showing(blockFacts(), shortTransactions());
-        }
-        TamperedBlock it = tampered.get();
+    /** If a peer has judged the tampered block, its verdicts take the place of dsim's own validation. */
+    private Answer answer(TamperedBlock it, boolean suggestsPayee) {
         Redirection change = it.tampering().redirection();
+        if (reactions.isConclusive() && !suggestsPayee) {
+            return answerOfPeer(it);
+        }
         Answer answer = Answer.of(
                 it.isUndetected()
                         ? "The tampered block does not replace the original: it has no more work, and any later block links to the original's hash."
                         : "",
                 BlockAnswer.origin(network()),
                 "The original block is valid" + unchecked(validation) + ".",
-                "The change redirects "
-                        + Amount.inBitcoins(output(block, change).value()) + " BTC, output " + change.output()
-                        + " of transaction " + change.transaction() + ".",
+                redirection(change) + ".",
                 BlockAnswer.worthless(output(block, change), context),
                 BlockAnswer.beforeRepairs(it),
                 BlockAnswer.proofOfWork(it),
@@ -202,8 +220,29 @@ final class BlockReport {
                         : "");
         Answer shown = answer.showing(
                 Facts.of("", "", new Fact("", "hash", block.hash())), shortTransactions(), beforeAndAfter(it));
-        Answer whole = reactions.map(shown::showing).orElse(shown);
+        Answer whole = shown.showing(reactions.brief());
         return it.isUndetected() ? whole.leadingWith(1) : whole;
+    }
+
+    /** To fit one screen, this answer only counts the transactions of a block that has several. */
+    private Answer answerOfPeer(TamperedBlock it) {
+        Redirection change = it.tampering().redirection();
+        int count = block.transactions().size();
+        Answer answer = Answer.of(
+                BlockAnswer.origin(network()),
+                BlockAnswer.worthless(output(block, change), context).isEmpty()
+                        ? redirection(change) + (count == 1 ? "." : " (of " + count + ").")
+                        : "The change redirects " + place(change) + ", a reward halved to 0 BTC.");
+        return (count == 1 || options.all() ? answer.showing(BlockAnswer.withoutTitle(shortTransactions())) : answer)
+                .showing(BlockAnswer.withoutTitle(beforeAndAfter(it)), BlockAnswer.withoutTitle(reactions.brief()));
+    }
+
+    private String redirection(Redirection change) {
+        return "The change redirects " + Amount.inBitcoins(output(block, change).value()) + " BTC, " + place(change);
+    }
+
+    private static String place(Redirection change) {
+        return "output " + change.output() + " of transaction " + change.transaction();
     }
 
     private String conclusion(TamperedBlock it) {
@@ -228,7 +267,8 @@ final class BlockReport {
         Redirection change = it.tampering().redirection();
         return BlockAnswer.beforeAndAfter(
                 it,
-                validation,
+                context.height(),
+                Optional.of(validation).filter(any -> !reactions.isConclusive()),
                 List.of(
                         Payee.describe(output(block, change).script(), network()),
                         Payee.describe(change.script(), network())));

@@ -17,7 +17,6 @@ import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
 import dsim.algorithms.bitcoin.client.Failure;
-import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.validation.ChainContext;
@@ -34,7 +33,6 @@ import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Section;
 import dsim.document.Table;
-import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,15 +52,7 @@ public final class FetchReport implements AdvisingObserver {
     private final int peerCount;
     private final List<PeerFailed> failures = new ArrayList<>();
     private final Map<Address, String> userAgents = new LinkedHashMap<>();
-    private final Table.Builder reactions = Table.titled(
-            "peers",
-            "Reactions of peers",
-            Column.words("peer", "peer"),
-            Column.words("block", "version"),
-            Column.words("reaction", "reaction"),
-            Column.words("hash", ""),
-            Column.words("reject", ""),
-            Column.below("sentence", "details"));
+    private final Reactions reactions = new Reactions();
     private final List<ImmutableMap<String, ?>> deprecatedReactions = new ArrayList<>();
     private Optional<Fetched> fetched = Optional.empty();
     private HeightEvidence evidence;
@@ -117,6 +107,7 @@ public final class FetchReport implements AdvisingObserver {
 
     @Override
     public void on(TraceEvent event) {
+        reactions.on(event);
         if (event.subject() instanceof BitcoinMessage message) {
             if (event.kind() == TraceEvent.Kind.DELIVER && fetched.isEmpty()) {
                 onDelivery(message);
@@ -130,16 +121,10 @@ public final class FetchReport implements AdvisingObserver {
             fetched = Optional.of(block);
         } else if (event.subject() instanceof PeerReacted reacted) {
             deprecatedReactions.add(DeprecatedFields.reaction(reacted));
-            reactions.row(
-                    reacted.peer(),
-                    reacted.offer(),
-                    reacted.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                    reacted.hash(),
-                    reacted.reject().map(reject -> Value.of(reject.reason())).orElse(Value.NONE),
-                    BitcoinNarration.reaction(reacted));
+
         } else if (event.subject() instanceof SubmissionFailed failed) {
             deprecatedReactions.add(ImmutableMap.of("failure", failed.failure().word()));
-            reactions.row(failed.peer(), failed.offer(), "not-submitted", Value.NONE, Value.NONE, failed.sentence());
+
         } else if (event.subject() instanceof Done) {
             isDone = true;
         }
@@ -224,12 +209,12 @@ public final class FetchReport implements AdvisingObserver {
         if (options.saveBlocks()) {
             return saved.verified().map(SavedBlocks::save);
         }
-        return fetched.map(
-                block -> new BlockReport(options, List.of(block.peer().toString()), block.block(), context(block))
-                        .next(block.next())
-                        .reactions(reactions.build())
-                        .source(source(block))
-                        .document(progress));
+        return fetched.map(block -> new BlockReport(
+                        options, List.of(block.peer().toString()), block.block(), context(network, block))
+                .next(block.next())
+                .reactions(reactions)
+                .source(source(block))
+                .document(progress));
     }
 
     @Override
@@ -254,7 +239,8 @@ public final class FetchReport implements AdvisingObserver {
                         deprecated);
     }
 
-    private ChainContext context(Fetched block) {
+    /** What a client has learnt about the chain before its block. */
+    static ChainContext context(BitcoinNetwork network, Fetched block) {
         ImmutableSet<OutPoint> searched = block.isComplete()
                 ? block.block().transactions().stream()
                         .flatMap(transaction -> transaction.inputs().stream())

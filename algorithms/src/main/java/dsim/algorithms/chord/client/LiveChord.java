@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.ProgressListener;
 import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.chord.metrics.RequestTable;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Progress;
@@ -123,13 +124,14 @@ public final class LiveChord implements AdvisingObserver {
                                             .collect(Collectors.joining(" or "))
                                     + ".");
         }
-        return answer.flatMap(one -> one.answer()
-                        .owner()
-                        .map(owner -> Answer.of("The key belongs to " + owner.address()
-                                        + ", which the lookup found after "
-                                        + Numbers.counted(one.answer().path().size(), "hop") + ".")
-                                .showing(value(one.answer()))))
+        return answer.map(one -> request(one).answer().showing(value(one.answer())))
                 .orElseGet(Answer::of);
+    }
+
+    private RequestTable request(Answered answered) {
+        RequestTable table = new RequestTable(member -> member.address().toString());
+        table.add(node.toString(), Optional.empty(), answered);
+        return table;
     }
 
     @Override
@@ -144,6 +146,7 @@ public final class LiveChord implements AdvisingObserver {
                     Facts.fact("failed", progress.failed())));
         }
         answer.ifPresent(one -> {
+            sections.add(request(one).table());
             one.answer().owner().ifPresent(owner -> sections.add(lookup(one.answer(), owner)));
             sections.add(value(one.answer()));
         });

@@ -3,7 +3,7 @@ package dsim.algorithms.chord.client;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.algorithms.chord.metrics.ChordNarration;
+import dsim.algorithms.chord.metrics.RingReport;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 public final class LiveMember implements AdvisingObserver {
 
     private final ChordConfig config;
+    private final RingReport ring;
     private Optional<String> failure = Optional.empty();
     private Optional<Linked> latest = Optional.empty();
     private Optional<Fingers> fingers = Optional.empty();
@@ -30,10 +31,12 @@ public final class LiveMember implements AdvisingObserver {
 
     public LiveMember(ChordConfig config) {
         this.config = config;
+        this.ring = new RingReport(config);
     }
 
     @Override
     public void on(TraceEvent event) {
+        ring.on(event);
         if (event.subject() instanceof Linked links) {
             latest = Optional.of(links);
         } else if (event.subject() instanceof Fingers changed) {
@@ -51,21 +54,7 @@ public final class LiveMember implements AdvisingObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        Answer answer = Answer.of(latest.map(links -> "At the end, " + ChordNarration.linked("the node", links) + ".")
-                .orElse(""));
-        return latest.map(links ->
-                        FingerTable.of(withSuccessor(links), config.format().space()))
-                .map(table -> ImmutableList.<Section>of(table, answer.showing(table)))
-                .orElse(ImmutableList.of(answer));
-    }
-
-    /** The first finger is the successor. A member reports no fingers if the successor is its only finger. */
-    private Fingers withSuccessor(Linked links) {
-        Stream<Peer> reported = fingers.filter(known -> known.self().equals(links.self())).stream()
-                .flatMap(known -> known.fingers().stream());
-        return new Fingers(
-                links.self(),
-                Stream.concat(links.successors().stream().limit(1), reported).collect(ImmutableList.toImmutableList()));
+        return ImmutableList.of(Answer.in(ring.sections()));
     }
 
     @Override

@@ -3,10 +3,13 @@ package dsim.algorithms.chord.metrics;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
+import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Left;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
-import dsim.algorithms.chord.protocol.IdSpace;
+import dsim.algorithms.chord.protocol.ChordObservation.Stored;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.trace.TraceEvent;
 import java.math.BigInteger;
@@ -22,13 +25,18 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Shows the members on their ring with their successors, and the latest lookup. Further members of a node are marks. */
+/** Shows the members on their ring with their successors, fingers and keys, and the latest lookup. Further members of a node are marks. */
 public final class ChordAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final Address KEY = Address.of("(key)", 0);
     private static final int FEW = 30;
     private static final int DIGITS_AMONG_FEW = 4;
 
+    /** The tables of a larger ring would make its page too large. */
+    private static final int NODES_WITH_TABLES_MAX = 200;
+
+    private final FingerTables fingers;
+    private final KeyTables keys;
     private final double circle;
     private final Set<Address> nodes;
     private final boolean hasVirtualMembers;
@@ -45,14 +53,18 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
      *
      * @param hasVirtualMembers whether a node may have several members
      */
-    public ChordAppearances(IdSpace space, List<Address> nodes, boolean hasVirtualMembers) {
-        this.circle = BigInteger.ONE.shiftLeft(space.bits()).doubleValue();
+    public ChordAppearances(ChordConfig config, List<Address> nodes, boolean hasVirtualMembers) {
+        this.fingers = new FingerTables(config);
+        this.keys = new KeyTables(config);
+        this.circle = BigInteger.ONE.shiftLeft(config.format().space().bits()).doubleValue();
         this.nodes = new HashSet<>(nodes);
         this.hasVirtualMembers = hasVirtualMembers;
     }
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        fingers.on(event);
+        keys.on(event);
         if (event.kind() != TraceEvent.Kind.OBSERVATION && event.kind() != TraceEvent.Kind.CRASH) {
             return ImmutableMap.of();
         }
@@ -84,8 +96,18 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                     .forEach(member -> remove(member, changed));
         } else if (event.subject() instanceof LookedUp lookup) {
             showLookup(lookup, changed);
+        } else if (event.subject() instanceof Fingers table) {
+            showAgain(table.self(), changed);
+        } else if (event.subject() instanceof Stored entry) {
+            showAgain(entry.self(), changed);
+        } else if (event.subject() instanceof Dropped entry) {
+            showAgain(entry.self(), changed);
         }
         return ImmutableMap.copyOf(changed);
+    }
+
+    private void showAgain(Peer member, Map<Address, Appearance> changed) {
+        Optional.ofNullable(members.get(member.id())).ifPresent(links -> changed.put(place(member), of(links)));
     }
 
     private void meet(Peer peer, Map<Address, Appearance> changed) {
@@ -109,6 +131,10 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     private Appearance of(Linked member) {
         Appearance appearance = onRing(member.self());
+        if (nodes.size() <= NODES_WITH_TABLES_MAX
+                && place(member.self()).equals(member.self().address())) {
+            appearance = appearance.tables(List.of(fingers.of(member), keys.of(member)));
+        }
         Optional<Peer> successor = successor(member);
         if (successor.isEmpty()) {
             return appearance.wrong("has no successor");

@@ -6,9 +6,11 @@ import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /** Counts lookups, and compares each with the owner at the time of its end: {@code lookups-right}. */
@@ -103,5 +105,26 @@ public final class LookupStatistics implements Condition {
     @Override
     public String advice() {
         return "Add a workload with lookups, and run until one has finished";
+    }
+
+    /** The mean length of the lookups as a sentence; empty if there was none. */
+    String hopsInWords() {
+        OptionalDouble hops = pathLength().value();
+        String mean = Numbers.significant(hops.orElse(0), 3);
+        return hops.isEmpty()
+                ? ""
+                : "A lookup takes " + mean + (mean.equals("1") ? " hop" : " hops")
+                        + " on average, not counting the last hop to the owner.";
+    }
+
+    /** The share of wrong lookups as a sentence; empty if there was no lookup. */
+    String failuresInWords() {
+        OptionalDouble share = failures().value();
+        return share.isEmpty()
+                ? ""
+                : (share.getAsDouble() == 0
+                                ? "All lookups find"
+                                : Numbers.percent(share.getAsDouble()) + " of the lookups miss")
+                        + " the owner of the key.";
     }
 }

@@ -2,14 +2,16 @@ package dsim.algorithms.chord.metrics;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
+import dsim.actor.Address;
+import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
-import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Facts;
+import dsim.document.Paragraphs;
 import dsim.document.RingDiagram;
 import dsim.document.RingDiagram.Link;
 import dsim.document.RingDiagram.Node;
@@ -27,11 +29,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The ring at the end of a run: members, finger tables and the path of a lookup. */
+/** The answer of a simulated or live ring: the requests of clients, the members at the end, and their finger tables. */
 public final class RingReport implements ReportObserver {
 
     /** In a larger ring only the members that the lookup passes are named, and only their fingers are shown. */
     private static final int NAMED = 40;
+
+    /** Identifiers of at most so many bits are shown beside the names of members and keys. */
+    static final int SHORT_BITS = 10;
 
     /** Successors in a table. */
     private static final int SUCCESSORS = 4;
@@ -39,27 +44,47 @@ public final class RingReport implements ReportObserver {
     private final BigDecimal circle;
     private final RingView ring = new RingView();
 
-    private final Map<Peer, ImmutableList<Peer>> fingers = new HashMap<>();
+    private final ChordConfig config;
+    private final FingerTables fingers;
+    private final RequestTable requests = new RequestTable(this::nameWithId);
+    private final LookupStatistics statistics = new LookupStatistics();
+
+    /** The member at which the latest lookup of each node began. */
+    private final Map<Address, Peer> origins = new HashMap<>();
 
     /** The last lookup of each length. */
     private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
 
-    /**
-     * A report.
-     *
-     * @param space the identifiers
-     */
-    public RingReport(IdSpace space) {
-        this.circle = new BigDecimal(BigInteger.ONE.shiftLeft(space.bits()));
+    public RingReport(ChordConfig config) {
+        this.config = config;
+        this.fingers = new FingerTables(config);
+        this.circle =
+                new BigDecimal(BigInteger.ONE.shiftLeft(config.format().space().bits()));
     }
 
     @Override
     public void on(TraceEvent event) {
         ring.on(event);
-        if (event.subject() instanceof Fingers changed) {
-            fingers.put(changed.self(), changed.fingers());
-        } else if (event.subject() instanceof LookedUp lookup && lookup.owner().isPresent()) {
-            lookups.put(lookup.path().size(), lookup);
+        fingers.on(event);
+        statistics.on(event);
+        if (event.subject() instanceof Linked linked) {
+            origins.putIfAbsent(event.node(), linked.self());
+        } else if (event.subject() instanceof LookedUp lookup) {
+            origins.put(event.node(), lookup.self());
+            lookup.owner().ifPresent(found -> lookups.put(lookup.path().size(), lookup));
+        } else if (event.subject() instanceof Answered request) {
+            onAnswered(event.node(), request);
+        }
+    }
+
+    /** A client only repeats the answer of its node, except in the dialects of the course, where the client asks the owner itself. */
+    private void onAnswered(Address node, Answered request) {
+        Peer origin = origins.get(node);
+        if (origin != null || config.format().isOfCourse()) {
+            requests.add(
+                    origin == null ? node.host() : nameWithId(origin),
+                    areIdsShort() ? Optional.of(config.idOf(request.key())) : Optional.empty(),
+                    request);
         }
     }
 
@@ -87,27 +112,39 @@ public final class RingReport implements ReportObserver {
                 Facts.fact("asked", shown.hops()),
                 Facts.fact("asked with the owner", shown.hopsWithOwner()),
                 Facts.fact("timeouts", shown.timeouts()))));
-        return sections.add(Answer.of(state(), lookup.map(this::way).orElse("")))
+        Linked example = ImmutableList.copyOf(ring.members())
+                .get(lookup.map(shown -> members.indexOf(shown.self())).orElse(0));
+        Table fingerTable = fingers.of(example);
+        Answer summary =
+                Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords(), statistics.failuresInWords());
+        sections.add(requests.table(), fingerTable, requests.answer(), Answer.of(state()));
+        if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
+            return sections.add(summary).build();
+        }
+        return sections.add(
+                        new Paragraphs("", "Lookups", summary.sentences()),
+                        Answer.of(statistics.failures().value().orElse(0) > 0 ? statistics.failuresInWords() : "")
+                                .showing(fingers.brief(example)))
                 .build();
     }
 
-    /** Describes the state of the ring; empty for a live ring with members in other processes. */
+    /** Describes the state of the ring. Of a live ring with members in other processes, only the neighbours are known. */
     private String state() {
         boolean isComplete = ring.members().stream()
                 .flatMap(member -> member.successors().stream())
                 .allMatch(ring::isObserved);
         return isComplete
                 ? "At the end, " + RingCheck.oneRing(ring, this::name).orElse("the members form one ring") + "."
-                : "";
+                : "At the end, "
+                        + ChordNarration.linked(
+                                "the node", ring.members().iterator().next()) + ".";
     }
 
     private String way(LookedUp longest) {
         boolean isLongest = longest.path().size() == lookups.lastKey();
-        boolean areIdsShort = circle.compareTo(BigDecimal.valueOf(1024)) <= 0;
+
         return (isLongest ? "The longest lookup goes " : "One lookup goes ")
-                + route(longest).stream()
-                        .map(member -> name(member) + (areIdsShort ? "\u00a0(" + member.id() + ")" : ""))
-                        .collect(Collectors.joining(" → "))
+                + route(longest).stream().map(this::nameWithId).collect(Collectors.joining(" → "))
                 + ".";
     }
 
@@ -129,7 +166,7 @@ public final class RingReport implements ReportObserver {
             nodes.add(new Node(label, turn(member.id()), true));
         }
         for (Peer member : named) {
-            for (Peer finger : fingers.getOrDefault(member, ImmutableList.of())) {
+            for (Peer finger : fingers.fingersOf(member)) {
                 if (members.contains(finger)) {
                     links.add(new Link(members.indexOf(member), members.indexOf(finger)));
                 }
@@ -170,15 +207,20 @@ public final class RingReport implements ReportObserver {
                                                 .toList(),
                                         " ")
                                 + (member.successors().size() > SUCCESSORS ? " …" : ""))
-                .words(
-                        "fingers",
-                        "fingers",
-                        member -> names(fingers.getOrDefault(member.self(), ImmutableList.of()), " "))
+                .words("fingers", "fingers", member -> names(fingers.fingersOf(member.self()), " "))
                 .build();
     }
 
     private String name(Peer peer) {
         return ring.isObserved(peer) ? peer.address().host() : peer.address().toString();
+    }
+
+    private boolean areIdsShort() {
+        return config.format().space().bits() <= SHORT_BITS;
+    }
+
+    private String nameWithId(Peer member) {
+        return name(member) + (areIdsShort() ? "\u00a0(" + member.id() + ")" : "");
     }
 
     private String names(List<Peer> peers, String separator) {

@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
 import dsim.algorithms.chord.wire.WireFormat;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -106,5 +107,13 @@ public record ChordConfig(
     /** Whether nodes follow {@link Rules#CLASSROOM}. Published nodes of the course do. */
     public boolean isClassroom() {
         return rules == Rules.CLASSROOM || format.isOfCourse();
+    }
+
+    /** The place of a key on the ring. */
+    public BigInteger idOf(String key) {
+        return placement
+                .idOf(key)
+                .map(format.space()::cut)
+                .orElseGet(() -> format.space().hash(key));
     }
 }

@@ -5,6 +5,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.gossip.lab.LabMessage.Form;
 import dsim.algorithms.gossip.lab.LabMessage.Say;
+import dsim.algorithms.gossip.metrics.GossipAppearances;
 import dsim.algorithms.gossip.metrics.GossipMetrics;
 import dsim.codec.Deadlines;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public final class Lab {
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .server()
+                .appearances(GossipAppearances::new)
                 .narrator(LabNarration.SENTENCES)
                 .live(
                         "gossip-seed",
@@ -64,7 +66,7 @@ public final class Lab {
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .action("say", "makes a peer originate one more message", new Say(new Form(Dialect.HANDOUT, "")))
-                .with(GossipMetrics.ofNetworks())
+                .with(GossipMetrics.ofNetworks(LabPeer.Config::detection))
                 .narrator(LabNarration.SENTENCES)
                 .live(
                         "gossip-peer",

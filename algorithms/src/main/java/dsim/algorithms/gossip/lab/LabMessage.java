@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
+import dsim.algorithms.gossip.protocol.Liveness;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -93,7 +94,7 @@ public sealed interface LabMessage {
      */
     record Gossip(Form form, String text, Address peer, int number) implements LabMessage {}
 
-    record LivenessRequest(Form form, String time, Address peer) implements LabMessage {}
+    record LivenessRequest(Form form, String time, Address peer) implements LabMessage, Liveness.Request {}
 
     /**
      * Answers a {@link LivenessRequest}.
@@ -101,10 +102,20 @@ public sealed interface LabMessage {
      * @param time the time in the request
      * @param asker host of the peer that asked
      */
-    record LivenessReply(Form form, String time, String asker, Address peer) implements LabMessage {}
+    record LivenessReply(Form form, String time, String asker, Address peer) implements LabMessage, Liveness.Reply {
+        @Override
+        public Optional<Address> author() {
+            return Optional.of(peer);
+        }
+    }
 
     /** Reports a dead peer to a seed. */
-    record DeadNode(Form form, Address peer, String time, Address sender) implements LabMessage {}
+    record DeadNode(Form form, Address peer, String time, Address sender) implements LabMessage, Liveness.Report {
+        @Override
+        public Optional<Address> author() {
+            return Optional.of(sender);
+        }
+    }
 
     /** Asks a neighbour whether it is still connected to a peer that seems to be dead. */
     record Suspicion(Form form, Address peer, Address sender) implements LabMessage {}

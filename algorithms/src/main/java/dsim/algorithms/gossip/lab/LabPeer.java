@@ -29,6 +29,7 @@ import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipWorkload;
 import dsim.algorithms.gossip.protocol.KnownPeers;
+import dsim.algorithms.gossip.protocol.Liveness;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.algorithms.gossip.protocol.RumourId;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
             GossipWorkload workload,
             FailureDetection detection) {}
 
-    public enum Timer {
+    public enum Timer implements Liveness.Timer {
         /** A seed has not answered in time. */
         SEED_TIMEOUT,
         /** A peer has not answered a request for a link in time. */
@@ -71,7 +72,12 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         NEXT_MESSAGE,
         LIVENESS_CHECK,
         /** Count the neighbours that have not answered. */
-        LIVENESS_TIMEOUT
+        LIVENESS_TIMEOUT;
+
+        @Override
+        public boolean countsMisses() {
+            return this == LIVENESS_TIMEOUT;
+        }
     }
 
     /** The maximum length of the message list; the oldest entries are removed first. */

@@ -8,6 +8,8 @@ import com.google.common.collect.SetMultimap;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.gossip.metrics.DeathReports;
+import dsim.algorithms.gossip.metrics.GossipAnswer;
 import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
@@ -17,8 +19,8 @@ import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.IntSummaryStatistics;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,12 +36,13 @@ final class LivePeers implements AdvisingObserver {
     private final Set<String> joined = new LinkedHashSet<>();
     private final LabPeer.Config config;
     private final Set<Address> known = new LinkedHashSet<>();
-    private final Set<String> dead = new LinkedHashSet<>();
+    private final DeathReports deaths;
     private final Set<Address> unreachableSeeds = new HashSet<>();
     private long received;
 
     LivePeers(LabPeer.Config config) {
         this.config = config;
+        this.deaths = new DeathReports(peer -> config.detection().misses());
     }
 
     record Options(
@@ -55,6 +58,7 @@ final class LivePeers implements AdvisingObserver {
 
     @Override
     public void on(TraceEvent event) {
+        deaths.on(event);
         String peer = event.node().host();
         if (event.subject() instanceof Joined) {
             joined.add(peer);
@@ -65,7 +69,7 @@ final class LivePeers implements AdvisingObserver {
                             neighbours.put(peer, neighbour.address().name()));
         } else if (event.subject() instanceof GossipObservation.DeclaredDead report) {
             neighbours.remove(peer, report.neighbour().address().name());
-            dead.add(report.neighbour().address().name());
+
         } else if (event.subject() instanceof LabObservation.ListReceived list) {
             unreachableSeeds.remove(list.seed());
             known.addAll(list.peers());
@@ -105,12 +109,12 @@ final class LivePeers implements AdvisingObserver {
         String messages = "This run has received " + Numbers.counted(received, "new gossip message") + ".";
         return joined.isEmpty()
                 ? ImmutableList.of()
-                : ImmutableList.of(Answer.of(
-                        messages,
-                        dead.isEmpty()
-                                ? ""
-                                : "It has reported " + Numbers.counted(dead.size(), "dead peer") + listed(dead),
-                        joined.size() == 1 ? neighboursOf(joined.iterator().next()) : degrees()));
+                : ImmutableList.of(Answer.in(List.of(
+                        Answer.of(messages),
+                        deaths.answer(),
+                        joined.size() == 1
+                                ? Answer.of(neighboursOf(joined.iterator().next()))
+                                : degrees())));
     }
 
     private String neighboursOf(String peer) {
@@ -124,11 +128,11 @@ final class LivePeers implements AdvisingObserver {
                 + (names.size() > NAMES_MAX ? " and others." : ".");
     }
 
-    private String degrees() {
-        IntSummaryStatistics counts =
-                joined.stream().mapToInt(peer -> neighbours.get(peer).size()).summaryStatistics();
-        return "At the end, the " + joined.size() + " peers that have joined have "
-                + (counts.getMin() == counts.getMax() ? "" : counts.getMin() + " to ")
-                + Numbers.counted(counts.getMax(), "neighbour") + " each.";
+    private Answer degrees() {
+        return Answer.in(List.of(
+                Answer.of("This run's part of the overlay has " + joined.size() + " peers."),
+                GossipAnswer.ofDegrees(joined.stream()
+                        .mapToInt(peer -> neighbours.get(peer).size())
+                        .toArray())));
     }
 }

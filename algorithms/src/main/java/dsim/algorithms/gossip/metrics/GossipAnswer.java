@@ -1,6 +1,9 @@
 package dsim.algorithms.gossip.metrics;
 
+import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableList;
 import dsim.check.Measurement;
+import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.stats.Bootstrap;
@@ -10,12 +13,14 @@ import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import dsim.reports.wording.PValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
 /** The result of a gossip run in words. */
-final class GossipAnswer {
+public final class GossipAnswer {
 
     /** With fewer degrees, a fit is badly biased (Clauset, Shalizi and Newman 2009, section 3.2). */
     private static final int PEERS_FOR_ALPHA = 50;
@@ -26,6 +31,8 @@ final class GossipAnswer {
     /** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
     private static final int FEW_SAMPLES = 100;
 
+    private static final int DEGREES_LISTED = 30;
+
     private GossipAnswer() {}
 
     static String of(Function<String, Measurement> metric) {
@@ -35,29 +42,64 @@ final class GossipAnswer {
         if (edges.value().isPresent()) {
             answer.add(gaps(degrees, metric.apply("overlay.components")));
             answer.add(size(edges));
+            answer.add(degrees(each(degrees)));
         }
         Measurement fit = metric.apply("overlay.alpha");
-        if (fit.samples() >= PEERS_FOR_ALPHA) {
+        if (degrees.samples() > 1) {
             answer.add(exponent(fit));
+        }
+        if (fit.samples() >= PEERS_FOR_ALPHA) {
             answer.add(test(degrees, FEW_SAMPLES));
         }
         metric.apply("gossip.coverage")
                 .value()
                 .ifPresent(share -> answer.add(
                         share == 1
-                                ? "Every message reaches all peers that have joined and stay up."
+                                ? "Every message reaches all peers that join and stay up."
                                 : "On average, a message reaches " + Numbers.percent(share) + " of the peers."));
-        metric.apply("gossip.hops")
-                .value()
-                .ifPresent(hops -> answer.add("On average, it crosses " + mean(hops, "link", "links")
-                        + " to reach a peer, which receives "
-                        + mean(1 + metric.apply("gossip.redundancy").value().orElse(0), "copy", "copies") + "."));
-        metric.apply("gossip.detection")
-                .value()
-                .ifPresent(seconds -> answer.add("The slowest detection of a crash by a neighbour takes "
-                        + Numbers.fixed(seconds, 1) + "\u00a0s."));
         answer.removeIf(String::isEmpty);
         return String.join(" ", answer);
+    }
+
+    /** The degrees of some peers with their α, for a live run that sees only a part of the overlay. */
+    public static Answer ofDegrees(int[] degrees) {
+        return Answer.of(degrees(degrees), exponent(OverlayGraph.usualFit(Tally.of(degrees))));
+    }
+
+    private static String degrees(int[] degrees) {
+        List<Integer> falling =
+                Arrays.stream(degrees).boxed().sorted(Comparator.reverseOrder()).toList();
+        if (falling.size() < 2) {
+            return "";
+        }
+        return falling.size() <= DEGREES_LISTED
+                ? "Its degrees are " + Joiner.on(", ").join(falling) + "."
+                : "Its degrees range from " + Numbers.grouped(falling.get(falling.size() - 1)) + " to "
+                        + Numbers.grouped(falling.get(0)) + ".";
+    }
+
+    /** The degree of each peer, from the number of peers by degree. */
+    private static int[] each(Measurement degrees) {
+        return degrees.parts().entrySet().stream()
+                .flatMap(peers -> Collections.nCopies(peers.getValue().intValue(), peers.getKey()).stream())
+                .mapToInt(Integer::parseInt)
+                .toArray();
+    }
+
+    /** The cost of the messages and the time of detection. The messages of the lab's dialects do not count their hops. */
+    static ImmutableList<String> statistics(Measurement links, Measurement redundancy, Measurement detection) {
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        double hops = links.value().orElse(0);
+        if (hops > 0) {
+            sentences.add(
+                    "On average, a message crosses " + mean(hops, "link", "links") + " to reach a peer, which receives "
+                            + mean(1 + redundancy.value().orElse(0), "copy", "copies") + ".");
+        }
+        detection
+                .value()
+                .ifPresent(seconds -> sentences.add("The slowest detection of a crash by a neighbour takes "
+                        + Numbers.fixed(seconds, 1) + "\u00a0s."));
+        return sentences.build();
     }
 
     private static String mean(double value, String singular, String plural) {
@@ -102,10 +144,7 @@ final class GossipAnswer {
 
     /** The discrete fit with its p-value, from the number of peers by degree. Empty if the degrees allow no fit. */
     static String test(Measurement degrees, int samples) {
-        Tally tally = Tally.of(degrees.parts().entrySet().stream()
-                .flatMap(peers -> Collections.nCopies(peers.getValue().intValue(), peers.getKey()).stream())
-                .mapToInt(Integer::parseInt)
-                .toArray());
+        Tally tally = Tally.of(each(degrees));
         if (tally.distinct() - tally.indexOf(1) < 2) {
             return "";
         }

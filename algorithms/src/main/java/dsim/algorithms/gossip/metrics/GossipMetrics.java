@@ -4,11 +4,17 @@ import static dsim.algorithm.MetricDefinition.Unit.COUNT;
 import static dsim.algorithm.MetricDefinition.Unit.RATIO;
 import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
+import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition.Trait;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.gossip.protocol.FailureDetection;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The checks and metrics of gossip networks. */
 public final class GossipMetrics {
@@ -21,7 +27,8 @@ public final class GossipMetrics {
     private GossipMetrics() {}
 
     /** Adds the checks and metrics that apply to every gossip network. */
-    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks() {
+    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks(
+            Function<C, FailureDetection> detection) {
         return peer -> peer.check(
                         "no-duplicate-delivery",
                         "no peer accepts a message twice, or its own. The check is vacuous if no message was delivered",
@@ -67,7 +74,20 @@ public final class GossipMetrics {
                 .metric(FAILURES.metric(
                         "gossip.false-deaths", COUNT, "live neighbours that were declared dead", Failures::falseDeaths))
                 .answer(GossipAnswer::of)
-                .reportOfAggregates("overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES)));
+                .appearances(GossipAppearances::new)
+                .report("dead-peers", run -> deathReports(run, detection))
+                .reportOfAggregates(
+                        "overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES), run.of(FAILURES)));
+    }
+
+    private static <C> DeathReports deathReports(Deployment<C> run, Function<C, FailureDetection> detection) {
+        Map<Address, Integer> misses = new HashMap<>();
+        run.groups()
+                .forEach(group -> group.nodes()
+                        .forEach(node ->
+                                misses.put(node, detection.apply(group.config()).misses())));
+        int usual = detection.apply(run.config()).misses();
+        return new DeathReports(node -> misses.getOrDefault(node, usual));
     }
 
     /** Adds the checks and metrics that need peers which report their links, and messages which count their hops. */

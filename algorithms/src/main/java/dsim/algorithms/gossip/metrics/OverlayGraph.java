@@ -78,7 +78,10 @@ public abstract class OverlayGraph implements TraceSink {
 
     /** The exponent by the usual fit; none if all degrees are equal. */
     Measurement alpha() {
-        Tally tally = tally();
+        return usualFit(tally());
+    }
+
+    static Measurement usualFit(Tally tally) {
         return PowerLawFit.usual(Scale.CONTINUOUS, tally)
                 .map(fit -> Measurement.of(
                         tally.n(),

@@ -7,12 +7,13 @@ import dsim.check.Measurement;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
+import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
 
-/** The pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates receive the events. */
-record OverlayReport(Overlay overlay, Deliveries deliveries) implements ReportObserver {
+/** The statistics and pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates receive the events. */
+record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {}
@@ -26,6 +27,10 @@ record OverlayReport(Overlay overlay, Deliveries deliveries) implements ReportOb
     public ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.addAll(overlay.pictures());
+        sections.add(new Paragraphs(
+                "",
+                "Statistics",
+                GossipAnswer.statistics(deliveries.hops(), deliveries.redundancy(), failures.detection())));
         Measurement coverage = deliveries.coverageOverTime();
         if (coverage.samples() > 0) {
             sections.add(coverage(coverage));

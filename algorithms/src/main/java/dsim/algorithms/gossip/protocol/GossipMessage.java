@@ -51,11 +51,11 @@ public sealed interface GossipMessage {
      */
     record LinkReport(long incarnation, ImmutableList<PeerId> neighbours) implements GossipMessage {}
 
-    record DeadNode(PeerId peer) implements GossipMessage {}
+    record DeadNode(PeerId peer) implements GossipMessage, Liveness.Report {}
 
-    record LivenessRequest(long incarnation) implements GossipMessage {}
+    record LivenessRequest(long incarnation) implements GossipMessage, Liveness.Request {}
 
-    record LivenessReply(long incarnation) implements GossipMessage {}
+    record LivenessReply(long incarnation) implements GossipMessage, Liveness.Reply {}
 
     /**
      * A gossip message, which every peer forwards once.

@@ -404,6 +404,7 @@ class FetchBlockTest {
                 config.network(),
                 config.peers(),
                 config.height(),
+                Optional.empty(),
                 config.answerWithin(),
                 config.headersWithin(),
                 config.blockWithin(),

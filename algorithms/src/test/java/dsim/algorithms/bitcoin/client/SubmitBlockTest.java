@@ -74,6 +74,7 @@ class SubmitBlockTest {
                         network,
                         fetch.peers(),
                         height,
+                        Optional.empty(),
                         fetch.answerWithin(),
                         fetch.headersWithin(),
                         fetch.blockWithin(),

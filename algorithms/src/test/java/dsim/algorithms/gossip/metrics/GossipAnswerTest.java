@@ -3,7 +3,6 @@ package dsim.algorithms.gossip.metrics;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.check.Measurement;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,10 +11,8 @@ class GossipAnswerTest {
     @ParameterizedTest
     @CsvSource({"1, 1 link, 1 copy", "1.001, 1 link, 1 copy", "1.5, 1.5 links, 1.5 copies"})
     void usesTheSingularIfAMeanIsShownAsOne(double mean, String links, String copies) {
-        Map<String, Measurement> metrics =
-                Map.of("gossip.hops", Measurement.of(1, mean), "gossip.redundancy", Measurement.of(1, mean - 1));
-
-        String answer = GossipAnswer.of(name -> metrics.getOrDefault(name, Measurement.NONE));
+        String answer = GossipAnswer.statistics(Measurement.of(1, mean), Measurement.of(1, mean - 1), Measurement.NONE)
+                .get(0);
 
         assertTrue(answer.contains(links + " ") && answer.contains(copies), answer);
     }

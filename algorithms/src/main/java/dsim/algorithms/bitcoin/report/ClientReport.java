@@ -1,0 +1,102 @@
+package dsim.algorithms.bitcoin.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithm.Deployment.NodeGroup;
+import dsim.algorithms.bitcoin.client.ClientConfig;
+import dsim.algorithms.bitcoin.client.ClientObservation;
+import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
+import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
+import dsim.algorithms.bitcoin.client.ClientObservation.TamperingFailed;
+import dsim.algorithms.bitcoin.client.Failure;
+import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
+import dsim.algorithms.bitcoin.metrics.Fetches;
+import dsim.algorithms.bitcoin.peer.PeerObservation.BlockRejected;
+import dsim.algorithms.bitcoin.tamper.Step;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Paragraphs;
+import dsim.document.Section;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import java.util.Optional;
+
+/** The answer of a scenario with clients. It reports on one client, as {@code live bitcoin} does, and prefers a client that tampers. */
+public final class ClientReport implements ReportObserver {
+
+    private final ClientConfig config;
+    private final ImmutableList<Address> candidates;
+    private final Reactions reactions = new Reactions();
+    private final Fetches fetches = new Fetches();
+    private Optional<Address> client = Optional.empty();
+    private Optional<Fetched> fetched = Optional.empty();
+    private String obstacle = "";
+    private boolean isDone;
+
+    public ClientReport(Deployment<ClientConfig> run) {
+        NodeGroup<ClientConfig> group = run.groups().stream()
+                .filter(each -> tampers(each.config()))
+                .findFirst()
+                .orElse(run.groups().get(0));
+        this.config = group.config();
+        this.candidates = group.nodes();
+    }
+
+    private static boolean tampers(ClientConfig client) {
+        return client.submission().show().orElse(ImmutableList.of()).stream().anyMatch(step -> step != Step.ORIGINAL);
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        fetches.on(event);
+        if (client.isEmpty()) {
+            awaitBlock(event);
+        } else if (!isDone && (client.get().equals(event.node()) || event.subject() instanceof BlockRejected)) {
+            reactions.on(event);
+            isDone = event.subject() instanceof ClientObservation.Done;
+            if (event.subject() instanceof TamperingFailed) {
+                noteObstacle(event);
+            }
+        }
+    }
+
+    private void awaitBlock(TraceEvent event) {
+        if (event.subject() instanceof Fetched block && candidates.contains(event.node())) {
+            client = Optional.of(event.node());
+            fetched = Optional.of(block);
+            obstacle = "";
+        } else if (event.subject() instanceof PeerFailed failed && candidates.contains(event.node())) {
+            noteObstacle(event);
+            if (failed.failure() == Failure.TOO_SHORT) {
+                obstacle += " The scenario bitcoin-lab has the blocks up to height 10,000.";
+            }
+        }
+    }
+
+    private void noteObstacle(TraceEvent event) {
+        obstacle = BitcoinNarration.SENTENCES.apply(event).orElseThrow() + ".";
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        if (fetched.isPresent() && tampers(config) && obstacle.isEmpty()) {
+            Fetched block = fetched.get();
+            BlockReport report = new BlockReport(
+                    BlockOptions.of(config), List.of(), block.block(), FetchReport.context(config.network(), block));
+            return sections.addAll(report.reactions(reactions).sectionsOfRun())
+                    .add(new Paragraphs("", "Statistics", ImmutableList.of(fetches.inWords())))
+                    .build();
+        }
+        fetched.map(block -> BlockAnswer.transactions(block.block(), true))
+                .ifPresent(table -> sections.add(table, Answer.of().showing(table)));
+        return sections.add(Answer.of(fetches.inWords(), obstacle)).build();
+    }
+}

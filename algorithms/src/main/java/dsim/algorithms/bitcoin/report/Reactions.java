@@ -1,0 +1,119 @@
+package dsim.algorithms.bitcoin.report;
+
+import dsim.actor.Address;
+import dsim.algorithms.bitcoin.chain.Hash256;
+import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
+import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
+import dsim.algorithms.bitcoin.client.ClientObservation.Submitting;
+import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
+import dsim.algorithms.bitcoin.peer.PeerObservation.BlockRejected;
+import dsim.algorithms.bitcoin.wire.BitcoinMessage.Reject;
+import dsim.document.Column;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** What peers do with the versions of a block that one client submits, and the reasons that they give. */
+final class Reactions implements TraceSink {
+
+    private record Row(
+            Address peer,
+            String version,
+            String reaction,
+            Optional<Hash256> hash,
+            Optional<String> reject,
+            Optional<String> reason,
+            String details) {}
+
+    private final List<Row> rows = new ArrayList<>();
+    private Optional<Submitting> submission = Optional.empty();
+
+    /** Bitcoin Core sends no reason, but a node of the same run reports it, as Core does in its log. */
+    private Optional<BlockRejected> logged = Optional.empty();
+
+    private boolean isLastRejected;
+    private boolean isAnyAccepted;
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.subject() instanceof Submitting next) {
+            submission = Optional.of(next);
+            logged = Optional.empty();
+        } else if (event.subject() instanceof BlockRejected rejected && logged.isEmpty()) {
+            logged = submission
+                    .filter(sent -> sent.content().equals(rejected.content()))
+                    .map(sent -> rejected);
+        } else if (event.subject() instanceof PeerReacted reacted) {
+            add(reacted);
+        } else if (event.subject() instanceof SubmissionFailed failed) {
+            rows.add(new Row(
+                    failed.peer(),
+                    failed.offer(),
+                    "not-submitted",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    failed.sentence()));
+        }
+    }
+
+    private void add(PeerReacted reacted) {
+        Optional<String> reject = reacted.reject().map(Reject::reason);
+        // If the peer has passed the block on, a rejection comes from another node.
+        Optional<BlockRejected> own = logged.filter(any -> !reacted.wasAnnounced());
+        Optional<String> reason =
+                reject.or(() -> own.map(rejected -> rejected.misbehavior().inWords()));
+        if (submission.filter(Submitting::isTampered).isPresent()) {
+            isLastRejected = reason.isPresent();
+            isAnyAccepted |= reacted.wasAnnounced();
+        }
+        rows.add(new Row(
+                reacted.peer(),
+                reacted.offer(),
+                reacted.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                Optional.of(reacted.hash()),
+                reject,
+                reason,
+                BitcoinNarration.reaction(reacted)
+                        + own.map(rejected -> "; its log says: " + rejected.evidence())
+                                .orElse("")));
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    /** Whether the peer has accepted a tampered version, or has given a reason against the last tampered version. */
+    boolean isConclusive() {
+        return isAnyAccepted || isLastRejected;
+    }
+
+    /** One line for each version. */
+    Table brief() {
+        return Table.of("", "Verdicts of the peer", rows)
+                .words("", "version", Row::version)
+                .words(
+                        "",
+                        rows.isEmpty()
+                                ? "verdict"
+                                : "verdict of " + rows.get(0).peer.name(),
+                        row -> row.reason.map(reason -> "rejected: " + reason).orElse(row.details))
+                .build();
+    }
+
+    Table table() {
+        return Table.of("peers", "Reactions of peers", rows)
+                .words("peer", "peer", row -> row.peer.name())
+                .words("block", "version", Row::version)
+                .words("reaction", "reaction", Row::reaction)
+                .words("hash", "", Row::hash)
+                .words("reject", "", Row::reject)
+                .words("reason", "", Row::reason)
+                .with(Column.below("sentence", "details"), Row::details)
+                .build();
+    }
+}

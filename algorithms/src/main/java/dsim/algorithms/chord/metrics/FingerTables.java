@@ -1,0 +1,102 @@
+package dsim.algorithms.chord.metrics;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.IdSpace;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.document.Column;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Shows the fingers of members as textbooks do: finger i is the first known member at or after its start, id + 2^(i − 1). */
+final class FingerTables implements TraceSink {
+
+    private final ChordConfig config;
+    private final Map<Peer, ImmutableList<Peer>> reported = new HashMap<>();
+
+    FingerTables(ChordConfig config) {
+        this.config = config;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.subject() instanceof Fingers changed) {
+            reported.put(changed.self(), changed.fingers());
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            reported.keySet().removeIf(member -> member.address().equals(event.node()));
+        }
+    }
+
+    /** The other members among the fingers of a member, the closest first. */
+    ImmutableList<Peer> fingersOf(Peer member) {
+        return reported.getOrDefault(member, ImmutableList.of());
+    }
+
+    Table of(Linked member) {
+        return table(member, "Finger table of " + name(member.self()), "finger");
+    }
+
+    /** The same table with one line less, for a short answer. */
+    Table brief(Linked member) {
+        return table(member, "", "finger of " + name(member.self()));
+    }
+
+    private static String name(Peer member) {
+        return member.address().name() + " (" + member + ")";
+    }
+
+    /**
+     * Consecutive fingers with the same member share a row, because most of 160 fingers are the successor. If identifiers are long, a row
+     * shows only its first start.
+     */
+    private Table table(Linked member, String title, String heading) {
+        Peer self = member.self();
+        IdSpace space = config.format().space();
+        List<Peer> known = new ArrayList<>(fingersOf(self));
+        known.add(self);
+        member.successors().stream().limit(1).forEach(known::add); // it is not reported if it is the only finger
+        known.sort(Comparator.comparing(Peer::id));
+        Table.Builder table = Table.titled(
+                "fingers",
+                title,
+                Column.words("finger", heading),
+                Column.words("start", ""),
+                Column.words("", "start"),
+                Column.words("id", "member"),
+                Column.words("address", "address"));
+        int first = 0;
+        while (first < space.bits()) {
+            BigInteger start = space.fingerStart(self.id(), first);
+            Peer finger = space.owner(start, known);
+            int reach = space.distance(self.id(), finger.id()).bitLength();
+            int end = reach > first ? reach : space.bits();
+            String numbers = (first + 1) + (end == first + 1 ? "" : " to " + end);
+            String starts = IntStream.range(first, space.bits() <= RingReport.SHORT_BITS ? end : first + 1)
+                    .mapToObj(k -> Peer.text(space.fingerStart(self.id(), k)))
+                    .collect(Collectors.joining(", "));
+            if (first > 0 && config.isClassroom()) { // these nodes report only their successor
+                table.row(numbers, Peer.text(start), starts, "–", "not reported");
+            } else {
+                table.row(
+                        numbers,
+                        Peer.text(start),
+                        starts,
+                        finger.toString(),
+                        finger.equals(self) ? "this node" : finger.address().name());
+            }
+            first = end;
+        }
+        return table.build();
+    }
+}

@@ -1,0 +1,128 @@
+package dsim.scenarios.catalogue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.algorithms.bitcoin.peer.Misbehavior;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** The facts in the answers of the simulated labs on first sockets, Chord, Bitcoin and gossip. */
+class LabAnswersTest {
+
+    @TempDir
+    private Path directory;
+
+    private JsonNode run(int exitCode, String scenario, String... settings) {
+        List<String> words = new ArrayList<>(List.of("run", scenario, "--json"));
+        Stream.of(settings).forEach(setting -> words.add("--set=" + setting));
+        Shell.Said said = Shell.in(directory).run(words.toArray(String[]::new));
+        said.assertSays(exitCode);
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    private static List<String> rows(JsonNode table, String... columns) {
+        return table.valueStream()
+                .map(row -> Stream.of(columns)
+                        .map(column -> row.get(column).asString())
+                        .collect(Collectors.joining(" | "))
+                        .replace('\u00a0', ' '))
+                .toList();
+    }
+
+    @Test
+    void tcpAnswersBothClientsDespiteTheLoss() {
+        JsonNode report = run(
+                ExitCode.OK,
+                "uppercase-datagram-lost",
+                "nodes.server.params.transport=tcp",
+                "nodes.lucky.params.transport=tcp",
+                "nodes.unlucky.params.transport=tcp");
+
+        assertEquals(4, report.at("/metrics/messages.delivered").asInt());
+    }
+
+    /** The example of Stoica et al. 2003: the fingers of node 8 are 14, 14, 14, 21, 32 and 42. */
+    @Test
+    void chordShowsTheFingersAndThePathOfThePaper() {
+        JsonNode report = run(ExitCode.OK, "chord-paper-ring");
+
+        assertEquals(
+                List.of("1 to 3 | 9 | 14", "4 | 16 | 21", "5 | 24 | 32", "6 | 40 | 42"),
+                rows(report.get("fingers"), "finger", "start", "id"));
+        assertEquals(
+                List.of("54 | n10 (56) | n2 (8) → n7 (42) → n9 (51) → n10 (56)"),
+                rows(report.get("chordRequests"), "key", "owner", "path"));
+    }
+
+    @Test
+    void chordFingersWrapRoundToTheMemberItself() {
+        JsonNode report = run(ExitCode.OK, "chord-paper-ring", "nodes.n.count=3", "nodes.n.params.ids=[1,60,62]");
+
+        assertEquals(
+                List.of("1 to 2 | 61 | 62", "3 | 0 | 1", "4 to 6 | 4 | 60"),
+                rows(report.get("fingers"), "finger", "start", "id"));
+    }
+
+    @Test
+    void chordListsEachRequestOfTheWorkload() {
+        assertEquals(
+                List.of("stored", "stored", "stored", "Farris", "removed", "no value", "Ramsey"),
+                rows(run(ExitCode.OK, "chord-join-and-query").get("chordRequests"), "result"));
+    }
+
+    /** In the half graph of ten peers, the fourth peer has the first two as its only neighbours. Each peer uses two of three seeds. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void gossipNamesTheNeighboursThatReportACrash(int misses) {
+        JsonNode report = run(ExitCode.OK, "gossip-classroom", "nodes.peer.params.misses=" + misses);
+
+        assertEquals(
+                List.of("peer1 | peer4 | " + misses, "peer2 | peer4 | " + misses),
+                rows(report.get("deathReports"), "reporter", "dead", "misses"));
+        assertEquals(List.of("seed2, seed3", "seed2, seed3"), rows(report.get("deathReports"), "seeds"));
+        assertEquals(List.of("seed2 | peer4 | peer1"), rows(report.get("seedRemovals"), "seed", "dead", "reporter"));
+    }
+
+    @Test
+    void gossipCountsNoMissesIfAPeerRestartsAtOnce() {
+        JsonNode report =
+                run(ExitCode.OK, "gossip-classroom", "faults[0].for=1s", "expect=[{always: no-false-deaths}]");
+
+        assertEquals(List.of("peer4 | 0", "peer4 | 0"), rows(report.get("deathReports"), "dead", "misses"));
+    }
+
+    /** dsim's validation of each version is the oracle for the reasons of the peer. */
+    @Test
+    void bitcoinGivesAReasonForEachRejection() {
+        JsonNode report = run(ExitCode.OK, "bitcoin-lab", "nodes.client.params.height=2317");
+
+        assertEquals(List.of("bad-txnmrklroot", "high-hash"), rows(report.at("/tampering/steps"), "reject"));
+        assertEquals(rows(report.at("/tampering/steps"), "hash"), rows(report.get("peers"), "hash"));
+        assertEquals(
+                List.of(Misbehavior.MERKLE_ROOT.inWords(), Misbehavior.PROOF_OF_WORK.inWords()),
+                rows(report.get("peers"), "reason"));
+    }
+
+    @Test
+    void bitcoinDoesNotAdviseMoreTimeForAMissingBlock() {
+        String answer = run(1, "bitcoin-tampered-block", "nodes.forger.params.height=2317")
+                .get("answer")
+                .toString();
+
+        assertTrue(answer.contains("bitcoin-lab"), answer);
+        assertFalse(answer.contains("done-between"), answer);
+    }
+}
