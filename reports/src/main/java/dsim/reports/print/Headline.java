@@ -11,13 +11,15 @@ import java.util.stream.Stream;
 /** The first and last lines of a document, which the text and the HTML page share. */
 final class Headline {
 
+    private static final String CHANGED = "changed";
+
     private Headline() {}
 
-    /** The question that the document answers: its fact with the label {@code question}. */
+    /** The line below the title: the fact with the label {@code question}, or the fact {@code changed}, which takes its place. */
     static Optional<String> question(Document document) {
         return facts(document)
                 .filter(Headline::isQuestion)
-                .map(fact -> ValueText.withUnit(fact.value()))
+                .map(fact -> (fact.label().equals(CHANGED) ? "Changed: " : "") + ValueText.withUnit(fact.value()))
                 .findFirst();
     }
 
@@ -36,7 +38,8 @@ final class Headline {
     }
 
     static boolean isQuestion(Facts.Fact fact) {
-        return fact.label().equals("question");
+        return fact.label().equals("question")
+                || fact.key().isEmpty() && fact.label().equals(CHANGED);
     }
 
     /** Whether the document has passed only because its table {@code checks} is empty. People get no verdict then. */

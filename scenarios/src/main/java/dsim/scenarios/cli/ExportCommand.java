@@ -87,7 +87,7 @@ final class ExportCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FORMAT",
             description = "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its"
-                    + " links, as GraphML), or scenario (a model of a live run).")
+                    + " links, as GraphML), or scenario (of a record, or a model of a live run).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
@@ -206,9 +206,11 @@ final class ExportCommand implements Callable<Integer> {
                 || !types.isEmpty()
                 || seed.text().isPresent()
                 || !set.values().isEmpty()) {
-            throw new UsageException("--format scenario models the whole recording, and takes only --out");
+            throw new UsageException("--format scenario writes the whole scenario, and takes only --out");
         }
-        write(file, ScenarioExport.of(console, run));
+        Path directory =
+                out.map(Path::getParent).map(console.directory()::resolve).orElse(console.directory());
+        write(file, ScenarioExport.of(console, run, directory));
         return ExitCode.OK;
     }
 

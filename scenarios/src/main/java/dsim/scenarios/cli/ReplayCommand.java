@@ -1,16 +1,10 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.ImmutableList;
 import dsim.document.Document;
-import dsim.document.Facts;
-import dsim.document.Paragraphs;
 import dsim.document.Status;
-import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.console.Interruption;
-import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ArgumentHints;
 import dsim.scenarios.cli.option.DebugOption;
@@ -18,26 +12,17 @@ import dsim.scenarios.cli.option.InputFile;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.JournalReport;
 import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.RecordReplay;
 import dsim.scenarios.cli.record.RecordedRun;
 import dsim.scenarios.cli.record.RecordingReplay;
-import dsim.scenarios.cli.record.ReplayReport;
 import dsim.scenarios.cli.record.Submissions;
-import dsim.scenarios.cli.record.Verification;
 import dsim.scenarios.cli.roster.StudentList;
-import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.Replay;
-import dsim.scenarios.run.RunReport;
-import dsim.scenarios.run.RunTimeline;
-import dsim.scenarios.run.ScenarioRun;
-import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,8 +30,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code replay}: replays a recorded run and verifies it. */
-@Command(name = "replay", description = "Replays a recorded run and verifies it.", mixinStandardHelpOptions = true)
+/** {@code replay}: replays a recorded run, verifies it, and shows it. */
+@Command(
+        name = "replay",
+        description = "Replays a recorded run, verifies it, and shows it.",
+        mixinStandardHelpOptions = true)
 final class ReplayCommand implements Callable<Integer> {
 
     /** The maximum size of a record from a pipe. */
@@ -80,6 +68,9 @@ final class ReplayCommand implements Callable<Integer> {
             description = "The column of --seeds-from, by name or number from 1.")
     private Optional<String> column = Optional.empty();
 
+    @Option(names = "--narrate", description = "Describes the run in sentences.")
+    private boolean narrate;
+
     @Mixin
     private ReportOptions files = new ReportOptions();
 
@@ -96,7 +87,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        if (column.isPresent() && seedsFrom.isEmpty()) {
+        if (narrate && (files.isJson() || against.isPresent())) {
+            throw new UsageException("--narrate cannot be combined with --json or --against");
+        } else if (column.isPresent() && seedsFrom.isEmpty()) {
             throw new UsageException("--column requires --seeds-from");
         } else if (against.isPresent()) {
             debug.refuse("replay one record, without --against");
@@ -144,92 +137,19 @@ final class ReplayCommand implements Callable<Integer> {
                 debug.refuse("'" + given + "' is not the record of a simulated run");
             }
             if (JournalReport.isJournal(file)) {
+                if (narrate) {
+                    throw new UsageException(
+                            "--narrate needs a record or a recording, but '" + given + "' is a journal");
+                }
                 return print(JournalReport.of(file, CodeFingerprint.of(console.algorithms())));
             }
             return RecordingReplay.isRecording(file)
-                    ? new RecordingReplay(console, files).replay(file)
-                    : replay(RecordedRun.read(console, record, consent));
+                    ? new RecordingReplay(console, files, narrate).replay(file)
+                    : new RecordReplay(console, files, debug, narrate)
+                            .replay(given, RecordedRun.read(console, record, consent));
         } catch (BrokenRecordException e) {
             ArgumentHints.refuseOtherKinds(console, given.toString(), file);
             throw new UsageException("'" + given + "' cannot be replayed: " + e.getMessage());
         }
-    }
-
-    private int replay(RecordedRun run) throws IOException, BrokenRecordException {
-        RunTimeline timeline = new RunTimeline();
-        SpaceTimeRecorder diagram = SpaceTimeRecorder.simulated().narrating(run.scenario());
-        ImmutableList.Builder<TraceSink> sinks = ImmutableList.builder();
-        if (files.isAsked() || files.isJson()) {
-            sinks.add(timeline, diagram);
-        }
-        try (Interruption interruption = new Interruption(console);
-                Progress progress = new Progress(console)) {
-            sinks.add(interruption, progress);
-            debug.open(console, run.scenario(), interruption).ifPresent(sinks::add);
-            Verification verification = Verification.of(run, sinks.build().toArray(TraceSink[]::new));
-            if (interruption.isWanted()) {
-                console.report("interrupted: the replay is incomplete");
-                return ExitCode.INTERRUPTED;
-            }
-            Optional<String> modification = verification.modification();
-            if (modification.isPresent()) {
-                throw new BrokenRecordException(modification.get());
-            }
-            boolean differs = verification.difference().isPresent();
-            if (differs) {
-                files.print(console, ReplayReport.of(verification));
-            } else if (files.isJson()) {
-                files.print(console, page(verification, timeline, diagram));
-            } else {
-                console.out().println(identical(verification));
-                PlainText corrected = new PlainText(console.screen().width());
-                verification.correctedResults().forEach(each -> corrected.paragraph("corrected", each));
-                run.stored()
-                        .origin()
-                        .programChanges(run.scenario())
-                        .forEach(each -> corrected.paragraph("although", each));
-                console.out().print(corrected);
-            }
-            if (files.isAsked()) {
-                files.write(page(verification, timeline, diagram));
-            }
-            return differs ? ExitCode.DIVERGED : ExitCode.OK;
-        } catch (MissingResourceException e) {
-            if (run.stored().isModified()) {
-                throw new BrokenRecordException("the record was modified");
-            }
-            print(ReplayReport.ofStored(run, e));
-            console.out().flush(); // the command that helps comes last
-            throw e;
-        }
-    }
-
-    private Document page(Verification verification, RunTimeline timeline, SpaceTimeRecorder diagram) {
-        Replay replay = verification.replay();
-        RunReport report = new RunReport(replay.again())
-                .charts(timeline)
-                .diagram(Optional.of(diagram.diagram(
-                        replay.again(), again -> ScenarioRun.of(replay.again().scenario(), again))));
-        if (verification.difference().isPresent()) {
-            report.sections(ReplayReport.of(verification).sections());
-        } else {
-            report.sections(ImmutableList.of(
-                            new Paragraphs("corrected", "Corrected results", verification.correctedResults())))
-                    .fact(Facts.fact("replay", identical(verification)));
-        }
-        return report.next(console.call()
-                        .with(ProgramConsent.replay(
-                                all.get(0).toString(), replay.again().scenario())))
-                .document();
-    }
-
-    private static String identical(Verification verification) {
-        Replay replay = verification.replay();
-        return String.format(
-                Locale.ROOT,
-                "identical: %,d events, digest %s, by %s",
-                replay.again().events(),
-                replay.again().digest(),
-                RecordedRun.versions(verification.run().stored().origin()));
     }
 }

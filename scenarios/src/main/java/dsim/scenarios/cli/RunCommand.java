@@ -30,6 +30,7 @@ import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.Changes;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunPlan;
@@ -175,7 +176,13 @@ final class RunCommand implements Callable<Integer> {
         result.thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
-                : place.keep(RunRecord.of(plan, result), result, wallMillis, events);
+                : place.keep(
+                        RunRecord.of(plan, result),
+                        Changes.in(OptionValues.overrides(set.values(), until)),
+                        reading.setAside(),
+                        result,
+                        wallMillis,
+                        events);
         List<String> warnings = Lists.transform(reading.warnings(), Diagnostic::sentence);
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
         print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, Untested.of(reading));

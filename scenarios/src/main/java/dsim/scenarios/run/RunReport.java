@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,6 +73,7 @@ public final class RunReport {
     private final RunResult result;
     private final Scenario scenario;
     private World world = World.SIMULATED;
+    private boolean areOverridesKnown = true;
     private Optional<String> unreachable = Optional.empty();
     private Optional<Long> wallMillis = Optional.empty();
     private ImmutableList<Fact> overrides = ImmutableList.of();
@@ -125,6 +127,12 @@ public final class RunReport {
     /** Adds the values that override the scenario file, such as {@code 30%} for {@code network.loss}. */
     public RunReport overrides(ImmutableList<Fact> values) {
         overrides = values;
+        return this;
+    }
+
+    /** States that the scenario may have been changed, so that people are not shown its question. */
+    public RunReport unknownOverrides() {
+        areOverridesKnown = false;
         return this;
     }
 
@@ -225,22 +233,10 @@ public final class RunReport {
             return new RunAnswer(result, world != World.SIMULATED).only(ofCommand);
         }
         Answer answer = new RunAnswer(result, world != World.SIMULATED)
-                .with(Answer.in(Iterables.concat(result.sections(), sections)))
-                .showing(changes());
+                .with(Answer.in(Iterables.concat(result.sections(), sections)));
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
-    }
-
-    /** The question speaks of the scenario as it is written, so the short form says what differs. */
-    private Facts changes() {
-        String changes = overrides.stream()
-                .filter(fact -> !fact.key().equals("seed"))
-                .map(fact ->
-                        fact.label() + "=" + (fact.value() instanceof Value.Text given ? given.text() : fact.value()))
-                .collect(Collectors.joining(", "));
-        return Facts.of(
-                "", "", new Fact("", changes.isEmpty() || scenario.question().isEmpty() ? "" : "changed", changes));
     }
 
     private static boolean isShown(Section section) {
@@ -337,12 +333,15 @@ public final class RunReport {
         }
         header.add(new Fact("scenario", "", scenario.name()));
         header.add(new Fact("seed", "", seed(scenario.seed())));
+        Changes changes = Changes.in(overrides);
+        changes.heading(scenario).ifPresent(header::add);
+        Predicate<String> applies = key -> areOverridesKnown && !changes.outdates(key);
         if (!scenario.question().isEmpty()) {
-            header.add(new Fact(
-                    "question", world == World.SIMULATED ? "question" : "question if simulated", scenario.question()));
+            String label = world == World.SIMULATED ? "question" : "question if simulated";
+            header.add(new Fact("question", applies.test("question") ? label : "", scenario.question()));
         }
         if (!scenario.expected().isEmpty() && world == World.SIMULATED) {
-            header.add(Facts.fact("expected", scenario.expected()));
+            header.add(new Fact("expected", applies.test("expected") ? "expected" : "", scenario.expected()));
         }
         header.add(new Fact(
                 "",

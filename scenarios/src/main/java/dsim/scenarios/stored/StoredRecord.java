@@ -1,13 +1,19 @@
 package dsim.scenarios.stored;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.Changes;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.migration.DefinitionMigration;
 import dsim.scenarios.stored.migration.RecordMigration;
 import dsim.scenarios.yaml.TextFile;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The file {@code run.json} of any release.
@@ -18,11 +24,30 @@ import java.util.Map;
 public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
 
     private static final String FORMAT = "format";
+    private static final String OVERRIDES = "overrides";
+    private static final String SET_ASIDE = "setAside";
 
-    /** The content of a new file. */
-    public static String print(Build build, RunRecord record, RunResult result, long wallMillis) {
-        return record.text(
-                result, wallMillis, Origin.of(build, result.scenario()).json(FORMAT));
+    /**
+     * The content of a new file.
+     *
+     * @param setAside the checks that the changes have removed from the definition
+     */
+    public static String print(
+            Build build,
+            RunRecord record,
+            Changes changes,
+            ImmutableSet<String> setAside,
+            RunResult result,
+            long wallMillis) {
+        Map<String, Object> first =
+                new LinkedHashMap<>(Origin.of(build, result.scenario()).json(FORMAT));
+        if (!changes.values().isEmpty()) {
+            first.put(OVERRIDES, changes.values());
+        }
+        if (!setAside.isEmpty()) {
+            first.put(SET_ASIDE, setAside.asList());
+        }
+        return record.text(result, wallMillis, first);
     }
 
     /**
@@ -39,6 +64,24 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
     /** Whether the record is of a release that had only the simple model of TCP. */
     public boolean predatesTcpModels() {
         return !DefinitionMigration.namesTcpModel(String.valueOf(fields.get("definition")));
+    }
+
+    /** What the command line had changed in the scenario; empty if the record is of a release that did not store this. */
+    public Optional<Changes> changes() {
+        ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
+        if (fields.get(OVERRIDES) instanceof Map<?, ?> overrides) {
+            overrides.forEach((path, value) -> values.put(String.valueOf(path), String.valueOf(value)));
+        }
+        return new Build("0.9.0", "").isLaterThan(origin.build())
+                ? Optional.empty()
+                : Optional.of(new Changes(values.buildOrThrow()));
+    }
+
+    /** The checks that the run did not judge, because its scenario was changed. */
+    public ImmutableSet<String> setAside() {
+        return fields.get(SET_ASIDE) instanceof List<?> checks
+                ? checks.stream().map(String::valueOf).collect(ImmutableSet.toImmutableSet())
+                : ImmutableSet.of();
     }
 
     public Results results() {

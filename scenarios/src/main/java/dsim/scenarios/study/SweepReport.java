@@ -28,6 +28,7 @@ import dsim.reports.stats.Summary;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
+import dsim.scenarios.run.Changes;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunSummary;
@@ -273,7 +274,11 @@ public final class SweepReport {
                         + " tested every check, but at least half must.";
     }
 
+    /** Compares the first point with the last. If several settings vary, the points form no single trend, and the sentence is empty. */
     private String trend(String metric) {
+        if (paths().stream().filter(this::hasSeveralValues).count() > 1) {
+            return "";
+        }
         Point first = points.get(0);
         Point last = points.get(points.size() - 1);
         String subject = "The mean of " + SweepLabels.metric(metric);
@@ -282,6 +287,14 @@ public final class SweepReport {
                 : subject + " goes from " + mean(metric, first) + " with "
                         + labels.phrase(first.point().values()) + " to " + mean(metric, last) + " with "
                         + labels.phrase(last.point().values()) + ".";
+    }
+
+    private boolean hasSeveralValues(String path) {
+        return points.stream()
+                        .map(at -> at.point().values().get(path))
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private String mean(String metric, Point point) {
@@ -316,6 +329,7 @@ public final class SweepReport {
     private Facts header() {
         ImmutableList.Builder<Fact> facts = ImmutableList.builder();
         facts.add(new Fact("scenario", "", scenario.name()));
+        Changes.in(overrides).heading(scenario).ifPresent(facts::add);
         facts.add(new Fact("complete", "", result.isComplete()));
         facts.add(new Fact("seeds", "", result.plan().seeds().toString()));
         facts.add(new Fact("runs", "", result.count()));

@@ -87,8 +87,8 @@ class AnswerTest {
 
         assertEquals(
                 "The master of seven clocks crashes. Who keeps them together?",
-                text.lines().toList().get(1));
-        assertTrue(text.contains("changed   nodes.p.count=8"), text);
+                brief("run berkeley-master-dies", 80).lines().toList().get(1));
+        assertEquals("Changed: nodes.p.count=8", text.lines().toList().get(1));
     }
 
     @Test

@@ -40,7 +40,10 @@ class ReplayCommandTest {
 
         assertTrue(
                 said.out()
-                        .matches("identical: 162 events, digest [0-9a-f]{32}, by dsim " + BuildVersion.number() + "\n"),
+                        .lines()
+                        .findFirst()
+                        .orElseThrow()
+                        .matches("identical: 162 events, digest [0-9a-f]{32}, by dsim " + BuildVersion.number()),
                 said.out());
         assertEquals(ExitCode.OK, said.exitCode());
     }
@@ -194,7 +197,7 @@ class ReplayCommandTest {
 
         Shell.Said said = shell.run("replay", "here");
 
-        assertTrue(said.out().endsWith(BuildVersion.number() + " (recorded by dsim 0.0.9)\n"), said.out());
+        assertTrue(said.out().contains(BuildVersion.number() + " (recorded by dsim 0.0.9)\n"), said.out());
         assertEquals(ExitCode.OK, said.exitCode());
     }
 

@@ -116,7 +116,7 @@ class ScenarioExportIT {
         dsim("serve gcd --port 0 --for 50ms --record gcd.rec");
 
         dsim("export gcd.rec --format scenario").assertSays(2, "no model", "'gcd'");
-        dsim("export bully-leader-crash --format scenario").assertSays(2, "--record");
+        dsim("export bully-leader-crash --format scenario").assertSays(2, "not a record");
     }
 
     /** The feed is a bare socket. */

@@ -49,11 +49,15 @@ public final class Narration implements TraceSink {
 
     /** Formats the sentences and discards them, for a rehearsal. */
     public static Narration unseen(Scenario scenario, Console console) {
-        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        return to(new PrintWriter(Writer.nullWriter()), scenario, console);
+    }
+
+    /** Prints the lines that the console would get to another writer. */
+    public static Narration to(PrintWriter out, Scenario scenario, Console console) {
         return new Narration(
                 scenario,
-                (nanos, sentence, details) -> print(
-                        nanos, sentence, details, nowhere, console.screen().width()));
+                (nanos, sentence, details) ->
+                        print(nanos, sentence, details, out, console.screen().width()));
     }
 
     /** Makes sentences say where the nodes of a live run really listen, in place of {@code at p1:1}. */

@@ -6,7 +6,9 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.Changes;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunPlan;
@@ -119,8 +121,15 @@ public final class RecordPlace {
     }
 
     /** Writes the record. */
-    public Kept keep(RunRecord run, RunResult result, long wallMillis, Optional<EventFile> events) {
-        String record = StoredRecord.print(CodeFingerprint.of(console.algorithms()), run, result, wallMillis);
+    public Kept keep(
+            RunRecord run,
+            Changes changes,
+            SetAside setAside,
+            RunResult result,
+            long wallMillis,
+            Optional<EventFile> events) {
+        String record = StoredRecord.print(
+                CodeFingerprint.of(console.algorithms()), run, changes, setAside.checks(), result, wallMillis);
         try {
             if (asked.isEmpty()) {
                 return keepInRuns(

@@ -32,7 +32,6 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -143,23 +142,35 @@ public record RecordedRun(
             Console console, Path given, String name, String definition, ProgramConsent consent, Origin origin)
             throws BrokenRecordException {
         consent.require(given);
-        ScenarioReader reader = new ScenarioReader(console.algorithms());
-        ImmutableMap<String, byte[]> scenario = ImmutableMap.of(name, definition.getBytes(StandardCharsets.UTF_8));
-        Function<Path, ParseResult> readIn =
-                directory -> reader.read(name, ResourceLoader.folder(directory, scenario), Overrides.none());
-        ParseResult reading = Stream.iterate(
-                        file(console, given).toAbsolutePath().normalize().getParent(),
-                        Objects::nonNull,
-                        Path::getParent)
-                .map(readIn)
-                .filter(each -> each.scenario().filter(origin::findsPrograms).isPresent())
-                .findFirst()
-                .orElseGet(() -> readIn.apply(console.directory()));
+        Path directory =
+                directoryOfPrograms(console, given, name, definition, origin).orElse(console.directory());
+        ParseResult reading = readIn(directory, console, name, definition);
         if (reading.scenario().isEmpty()) {
             throw new BrokenRecordException(reading.problems().get(0).sentence()
                     + ". A record does not contain its programs: use it in the directory where it was made");
         }
         return reading;
+    }
+
+    /** The nearest directory above a record from which the paths in its definition lead to its programs. */
+    static Optional<Path> directoryOfPrograms(
+            Console console, Path given, String name, String definition, Origin origin) {
+        return Stream.iterate(
+                        file(console, given).toAbsolutePath().normalize().getParent(),
+                        Objects::nonNull,
+                        Path::getParent)
+                .filter(directory -> readIn(directory, console, name, definition)
+                        .scenario()
+                        .filter(origin::findsPrograms)
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Compiles a definition as if it were a file in a directory. This runs no program. */
+    static ParseResult readIn(Path directory, Console console, String name, String definition) {
+        ImmutableMap<String, byte[]> scenario = ImmutableMap.of(name, definition.getBytes(StandardCharsets.UTF_8));
+        return new ScenarioReader(console.algorithms())
+                .read(name, ResourceLoader.folder(directory, scenario), Overrides.none());
     }
 
     /** The scenario that the record defines. */

@@ -1,10 +1,14 @@
 package dsim.scenarios.cli.record;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import dsim.algorithm.LiveObserver;
+import dsim.algorithm.advice.AdvisingObserver;
 import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
+import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
@@ -21,6 +25,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.stored.Correction;
+import dsim.scenarios.stored.Origin;
 import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -37,15 +42,18 @@ public final class RecordingReplay {
 
     private final Console console;
     private final ReportOptions files;
+    private final boolean narrates;
 
     /**
      * Creates a replay.
      *
      * @param files the files to which the report is also written
+     * @param isNarrationAsked whether even the short form has the events, as the live command has printed them
      */
-    public RecordingReplay(Console console, ReportOptions files) {
+    public RecordingReplay(Console console, ReportOptions files, boolean isNarrationAsked) {
         this.console = console;
         this.files = files;
+        this.narrates = isNarrationAsked || (!console.screen().isBrief() && !files.isJson());
     }
 
     /** Whether a file is the recording of a live run. Pipes are not, since they can be read only once. */
@@ -71,8 +79,8 @@ public final class RecordingReplay {
         return LiveReplayRun.scenario(header(console, file), console.algorithms());
     }
 
-    /** Adds what the live command showed: its failure, its own report, or its sections. */
-    private void addResult(RunReport report, LiveObserver observer, Interruption interruption) {
+    /** Adds what the live command showed: its failure, its own report, or its sections. Returns its own report. */
+    private Optional<Document> addResult(RunReport report, LiveObserver observer, Interruption interruption) {
         try (Percent percent = new Percent(console, "percent", 100)) {
             Optional<Document> own = observer.failure().isPresent()
                     ? Optional.empty()
@@ -80,6 +88,7 @@ public final class RecordingReplay {
             report.unreachable(observer.failure())
                     .sections(own.map(Document::sections).orElseGet(observer::sections));
             own.ifPresent(live -> report.fact(Facts.fact("result", live.title() + ": " + live.summary())));
+            return own;
         }
     }
 
@@ -96,14 +105,21 @@ public final class RecordingReplay {
 
     /** Replays the recording. Returns the exit code. */
     public int replay(Path file) throws BrokenRecordException, IOException {
-        try (Interruption interruption = new Interruption(console)) {
+        try (Interruption interruption = new Interruption(console);
+                HeldNarration narration = new HeldNarration(console)) {
             long begun = console.clock().read();
+            Recording recording = header(console, file);
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
-            Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, header(console, file));
+            TraceSink told = narrates
+                    ? narration
+                            .begin(scenario(console, file))
+                            .listening(Maps.filterValues(recording.addresses(), address -> address.port() != 0))
+                    : event -> {};
+            Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, recording);
             LiveObserver observer =
                     command.flatMap(mode -> mode.observer(console)).orElse(event -> {});
-            LiveReplayRun replay = run(console, file, drawn, observer, interruption);
+            LiveReplayRun replay = run(console, file, drawn, observer, told, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             Optional<Divergence> divergence = divergence(replay);
             if (divergence.isPresent()) {
@@ -115,39 +131,62 @@ public final class RecordingReplay {
             RunResult result = replay.result().run();
             RunReport report = new RunReport(command.isPresent() ? UntestedChecks.excuseAll(result) : result)
                     .in(RunReport.World.LIVE_REPLAY)
+                    .unknownOverrides()
                     .wallMillis(wallMillis);
-            addResult(report, observer, interruption);
-            replay.brokenOff().ifPresent(where -> report.fact(Facts.fact("note", where)));
-            report.fact(Facts.fact(
-                    "replay",
-                    "identical: " + Numbers.grouped(replay.steps()) + " steps with their recorded effects, by "
-                            + RecordedRun.versions(replay.recording().origin())));
-            String corrections = replay
-                    .recording()
-                    .origin()
-                    .corrections(replay.result().run().scenario())
-                    .stream()
-                    .filter(correction -> !correction.revision().changesEvents())
-                    .map(Correction::toString)
-                    .collect(Collectors.joining("; "));
-            if (!corrections.isEmpty()) {
-                report.fact(Facts.fact("corrected", corrections));
-            }
-            Answer verdict = Answer.of(
-                    replay.brokenOff().isPresent()
-                            ? "The recording is truncated; the replay of its " + Numbers.counted(replay.steps(), "step")
-                                    + " is identical."
-                            : "The replay is identical: all " + Numbers.grouped(replay.steps())
-                                    + " steps have their recorded effects.");
-            files.print(console, report.document().with(verdict));
+            Optional<Document> own = addResult(report, observer, interruption);
+            addFacts(report, replay);
+            print(document(report, replay, observer), own, narration);
             if (files.hasPage()) {
-                report.diagram(Optional.of(diagram.diagram(replay.result().run())));
+                report.diagram(Optional.of(diagram.diagram(result)));
             }
-            files.write(report.document().with(verdict));
+            files.write(document(report, replay, observer));
             return ExitCode.OK;
         } catch (RunStoppedException e) {
             console.report("interrupted: the replay is incomplete");
             return ExitCode.INTERRUPTED;
         }
+    }
+
+    /** Prints a title, the events and the report, as the live command does. A command with a report of its own has its verdict there. */
+    private void print(Document report, Optional<Document> own, HeldNarration narration) throws IOException {
+        if (narrates) {
+            console.out().print(PlainText.escaped(report.title()) + "\n\n");
+            narration.print();
+        }
+        Document judged = own.orElse(report);
+        files.print(
+                console,
+                files.isJson() ? report : ReplayReport.withVerdictOfRun(report, judged.status(), judged.summary()));
+    }
+
+    private static void addFacts(RunReport report, LiveReplayRun replay) {
+        Origin origin = replay.recording().origin();
+        replay.brokenOff().ifPresent(where -> report.fact(Facts.fact("note", where)));
+        report.fact(Facts.fact(
+                "replay",
+                "identical: " + Numbers.grouped(replay.steps()) + " steps with their recorded effects, by "
+                        + RecordedRun.versions(origin)));
+        String corrections = origin.corrections(replay.result().run().scenario()).stream()
+                .filter(correction -> !correction.revision().changesEvents())
+                .map(Correction::toString)
+                .collect(Collectors.joining("; "));
+        if (!corrections.isEmpty()) {
+            report.fact(Facts.fact("corrected", corrections));
+        }
+    }
+
+    private static Document document(RunReport report, LiveReplayRun replay, LiveObserver observer) {
+        ImmutableList<String> warnings =
+                observer instanceof AdvisingObserver adviser ? adviser.warnings() : ImmutableList.of();
+        String verdict = replay.brokenOff().isPresent()
+                ? "The recording is truncated; the replay of its " + Numbers.counted(replay.steps(), "step")
+                        + " is identical."
+                : "The replay is identical: all " + Numbers.grouped(replay.steps())
+                        + " steps have their recorded effects.";
+        return replay.recording()
+                .plan()
+                .namingLeftOutFaults(report.document(), replay.result().run().scenario())
+                .with(new Answer(warnings, ImmutableList.of()))
+                .with(Answer.of(verdict));
     }
 }

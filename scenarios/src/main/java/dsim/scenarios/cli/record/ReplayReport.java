@@ -206,4 +206,15 @@ public final class ReplayReport {
         }
         return around.build();
     }
+
+    /** Gives a report the verdict of the recorded run, worded so that nobody takes a failed run for a failed replay. */
+    static Document withVerdictOfRun(Document report, Status status, String summary) {
+        return new Document(
+                report.title(),
+                status,
+                "the recorded run: " + summary,
+                report.sections(),
+                report.data(),
+                report.next());
+    }
 }

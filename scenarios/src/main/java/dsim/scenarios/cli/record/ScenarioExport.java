@@ -3,6 +3,7 @@ package dsim.scenarios.cli.record;
 import dsim.algorithm.LiveModel;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ArgumentHints;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LiveReplayRun;
@@ -19,39 +20,40 @@ public final class ScenarioExport {
     private ScenarioExport() {}
 
     /**
-     * A scenario that models a recorded live run.
+     * The scenario of a record, or a scenario that models a recorded live run.
      *
+     * @param directory where the scenario will be saved
      * @throws UsageException with the reason if there is none
      */
-    public static String of(Console console, String name) throws IOException {
+    public static String of(Console console, String name, Path directory) throws IOException {
         Path file = console.directory().resolve(name);
-        if (!RecordingReplay.isRecording(file)) {
-            throw new UsageException(
-                    "--format scenario needs the recording of a live run (live ... --record FILE), and '" + name
-                            + "' is none");
-        }
+        ArgumentHints.refuseScenario(console, name, file);
+        boolean isLive = RecordingReplay.isRecording(file);
         try {
-            Recording recording = RecordingReplay.header(console, file);
-            Optional<LiveModel> model = RecordedMode.of(console, recording)
-                    .map(mode -> mode.model()
-                            .orElseThrow(
-                                    () -> new IllegalArgumentException("dsim has no model of the other programs of '"
-                                            + mode.mode().word()
-                                            + "', but of those of 'live bully' and 'live arbitrage'")));
-            RecordedScenario scenario =
-                    new RecordedScenario(recording, LiveReplayRun.scenario(recording, console.algorithms()), model);
-            LiveReplayRun replay = RecordingReplay.run(console, file, scenario);
-            if (!replay.isIdentical()) {
-                throw new IllegalArgumentException("its replay differs: see 'replay " + name + "'");
-            }
-            String text = scenario.text(replay.result().end().duration());
-            ParseResult reading = new ScenarioReader(console.algorithms()).read("model.yaml", text);
-            if (reading.scenario().isEmpty()) {
-                throw new IllegalArgumentException(reading.problems().get(0).sentence());
-            }
-            return text;
+            return isLive ? model(console, name, file) : new RecordExport(console, Path.of(name)).text(directory);
         } catch (BrokenRecordException | IllegalArgumentException e) {
             throw new UsageException("'" + name + "' gives no scenario: " + e.getMessage());
         }
+    }
+
+    private static String model(Console console, String name, Path file) throws BrokenRecordException, IOException {
+        Recording recording = RecordingReplay.header(console, file);
+        Optional<LiveModel> model = RecordedMode.of(console, recording)
+                .map(mode -> mode.model()
+                        .orElseThrow(() -> new IllegalArgumentException("dsim has no model of the other programs of '"
+                                + mode.mode().word()
+                                + "', but of those of 'live bully' and 'live arbitrage'")));
+        RecordedScenario scenario =
+                new RecordedScenario(recording, LiveReplayRun.scenario(recording, console.algorithms()), model);
+        LiveReplayRun replay = RecordingReplay.run(console, file, scenario);
+        if (!replay.isIdentical()) {
+            throw new IllegalArgumentException("its replay differs: see 'replay " + name + "'");
+        }
+        String text = scenario.text(replay.result().end().duration());
+        ParseResult reading = new ScenarioReader(console.algorithms()).read("model.yaml", text);
+        if (reading.scenario().isEmpty()) {
+            throw new IllegalArgumentException(reading.problems().get(0).sentence());
+        }
+        return text;
     }
 }

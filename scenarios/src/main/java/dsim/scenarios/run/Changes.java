@@ -1,0 +1,56 @@
+package dsim.scenarios.run;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.document.Facts;
+import dsim.document.Facts.Fact;
+import dsim.document.Value;
+import dsim.scenarios.model.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What the command line has changed in a scenario. The scenario's question may name numbers that no longer apply, so the changes
+ * take its place at the top of a report. Another seed is no change.
+ *
+ * @param values the new values by their paths, such as {@code 30%} for {@code network.loss}
+ */
+public record Changes(ImmutableMap<String, String> values) {
+
+    /** The changes among the values that override a scenario file. */
+    public static Changes in(List<Fact> overrides) {
+        ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
+        for (Fact override : overrides) {
+            if (!override.key().equals("seed") && override.value() instanceof Value.Text given) {
+                values.put(override.key(), given.text());
+            }
+        }
+        return new Changes(values.buildKeepingLast());
+    }
+
+    public ImmutableList<Fact> asOverrides() {
+        return values.entrySet().stream()
+                .map(change -> Facts.fact(change.getKey(), change.getValue()))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** Whether the text under a key, {@code question} or {@code expected}, was written for the scenario without these changes. */
+    public boolean outdates(String key) {
+        return !values.isEmpty() && !values.containsKey(key);
+    }
+
+    /** The fact that heads a report in place of the question; empty if the scenario has no outdated question. */
+    public Optional<Fact> heading(Scenario scenario) {
+        return outdates("question") && !scenario.question().isEmpty()
+                ? Optional.of(new Fact("", "changed", toString()))
+                : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return values.entrySet().stream()
+                .map(change -> change.getKey() + "=" + change.getValue())
+                .collect(Collectors.joining(", "));
+    }
+}
