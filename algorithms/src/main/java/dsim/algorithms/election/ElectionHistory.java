@@ -38,6 +38,7 @@ public final class ElectionHistory implements TraceSink {
     private static final int STATEMENTS_MAX = 5;
 
     private final Leadership leadership = new Leadership();
+    private final Occasions occasions = new Occasions();
     private final ImmutableMap<Class<?>, String> counted;
     private final List<ObservedElection> elections = new ArrayList<>();
     private final Map<Address, ProcessId> members = new LinkedHashMap<>();
@@ -107,6 +108,7 @@ public final class ElectionHistory implements TraceSink {
     @Override
     public void on(TraceEvent event) {
         leadership.on(event);
+        occasions.on(event);
         switch (event.kind()) {
             case DELIVER -> {
                 isReaction = counted.containsKey(event.subject().getClass());
@@ -159,9 +161,7 @@ public final class ElectionHistory implements TraceSink {
         } else if (event.subject() instanceof Withdrew) {
             onFault(event);
         } else if (event.subject() instanceof LeaderLost lost) {
-            int before = elections.size();
-            ObservedElection election = begin(event, "misses leader " + leadership.nameOf(lost.leader()));
-            election.isFalseAlarm |= elections.size() > before && leadership.leads(lost.leader());
+            begin(event, "misses leader " + leadership.nameOf(lost.leader()));
         } else if (event.subject() instanceof ElectionStarted) {
             ObservedElection election = begin(event, "starts an election");
             election.holders.add(event.node());
@@ -188,13 +188,15 @@ public final class ElectionHistory implements TraceSink {
 
     /** The election that an event belongs to. */
     private ObservedElection begin(TraceEvent event, String reason) {
+        Occasion occasion = occasions.explain(event, isReaction && isForStranger);
         Optional<ObservedElection> before = last();
         if (before.isPresent() && (before.get().leader.isEmpty() || before.get().atNanos == event.timeNanos())) {
             before.get().leader = Optional.empty();
+            before.get().addOccasion(occasion);
             return before.get();
         }
         before.ifPresent(ended -> ended.untilNanos = event.timeNanos());
-        ObservedElection election = new ObservedElection(event.timeNanos(), event.node(), reason);
+        ObservedElection election = new ObservedElection(event.timeNanos(), event.node(), reason, occasion);
         election.starters.add(event.node());
         election.members.putAll(members);
         election.dead.addAll(dead);

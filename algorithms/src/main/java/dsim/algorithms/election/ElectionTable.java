@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -14,7 +15,7 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,8 @@ final class ElectionTable implements ReportObserver {
                                 Column.numbers("begin", "begin", "s"),
                                 Column.numbers("starters", "starters", ""),
                                 Column.words("node", "first"),
-                                Column.words("reason", "reason"),
+                                Column.words("reason", ""),
+                                Column.words("cause", "cause"),
                                 Column.numbers("duration", "duration", "s"),
                                 Column.words("leader", "leader"),
                                 Column.words("messages", "messages")),
@@ -106,13 +108,28 @@ final class ElectionTable implements ReportObserver {
                     .filter(only.messages::contains)
                     .map(kind -> Numbers.grouped(only.messages.count(kind)) + "\u00a0" + kind)
                     .collect(Collectors.joining(", "));
-            return "One election costs " + sum + (byKind.isEmpty() ? "." : " (" + byKind + ").");
+            return "One election costs " + sum + (byKind.isEmpty() ? " " : " (" + byKind + ") ") + only.phrase() + ".";
         }
-        String each = costs.size() > LISTED_MAX
-                ? "from " + Numbers.grouped(Collections.min(costs)) + " to " + Numbers.grouped(Collections.max(costs))
-                        + " each"
-                : costs.stream().map(Numbers::grouped).collect(Collectors.joining(" + "));
-        return Numbers.grouped(costs.size()) + " elections cost " + sum + " (" + each + ").";
+        String total = Numbers.grouped(costs.size()) + " elections cost " + sum;
+        if (costs.size() > LISTED_MAX) {
+            return Multimaps.index(history.elections(), election -> election.occasion.kind()).asMap().values().stream()
+                    .map(ElectionTable::costOfCause)
+                    .collect(Collectors.joining(", ", total + ". By cause: ", "."));
+        }
+        return history.elections().stream()
+                .map(election -> Numbers.grouped(election.messages.size()) + "\u00a0" + election.phrase())
+                .collect(Collectors.joining(", ", total + ": ", "."));
+    }
+
+    /** The cost of all elections with one kind of occasion, such as {@code restart 134}. */
+    private static String costOfCause(Collection<ObservedElection> alike) {
+        ObservedElection first = alike.iterator().next();
+        long messages =
+                alike.stream().mapToLong(election -> election.messages.size()).sum();
+        return first.occasion.kind().word() + "\u00a0" + Numbers.grouped(messages)
+                + (first.occasion.kind() == Occasion.Kind.FALSE_ALARM
+                        ? " (first by " + first.firstNode.host() + " at " + time(first) + ")"
+                        : "");
     }
 
     private String costWithAcks() {
@@ -128,14 +145,11 @@ final class ElectionTable implements ReportObserver {
     /** Explains why there were many elections, or else why they were expensive. */
     private String causes() {
         ImmutableList<ObservedElection> all = history.elections();
-        long falseAlarms =
-                all.stream().filter(election -> election.isFalseAlarm).count();
-        if (falseAlarms > 0) {
-            return (all.size() == 1
-                            ? "It is a false alarm"
-                            : (falseAlarms == 1 ? "One" : falseAlarms) + " of the elections "
-                                    + (falseAlarms == 1 ? "is a false alarm" : "are false alarms"))
-                    + ": the leader is still running.";
+        List<ObservedElection> alarms = all.stream()
+                .filter(election -> election.occasion.kind() == Occasion.Kind.FALSE_ALARM)
+                .toList();
+        if (!alarms.isEmpty()) {
+            return all.size() > LISTED_MAX ? "" : falseAlarms(alarms);
         }
         return all.stream()
                 .max(Comparator.comparingInt(election -> election.messages.size()))
@@ -143,6 +157,21 @@ final class ElectionTable implements ReportObserver {
                 .map(election -> election.starters() + " nodes start "
                         + (all.size() == 1 ? "it" : "the most expensive one") + " independently.")
                 .orElse("");
+    }
+
+    private static String falseAlarms(List<ObservedElection> alarms) {
+        ObservedElection first = alarms.get(0);
+        String later = alarms.stream()
+                .skip(1)
+                .map(alarm -> alarm.firstNode.host() + " at " + time(alarm))
+                .collect(Collectors.joining(", "));
+        return "At " + time(first) + ", " + first.firstNode.host() + " starts an election although the leader "
+                + first.occasion.node() + " is still running."
+                + (later.isEmpty() ? "" : " Later false alarms: " + later + ".");
+    }
+
+    private static String time(ObservedElection election) {
+        return Numbers.grouped(election.atNanos / 1e9, 1) + "\u00a0s";
     }
 
     private ImmutableList<Value> row(ObservedElection election) {
@@ -154,6 +183,7 @@ final class ElectionTable implements ReportObserver {
                 Value.of(election.starters.size()),
                 Value.of(election.firstNode.host()),
                 Value.of(election.reason),
+                Value.of(election.occasion.kind().word()),
                 election.leader.isEmpty() ? Value.NONE : new Value.Time(election.agreedAtNanos - election.atNanos),
                 election.leader.map(leader -> Value.of(leader)).orElse(Value.NONE),
                 new Value.Total(Optional.of(new Value.Quantity(election.messages.size(), 0, "")), parts));

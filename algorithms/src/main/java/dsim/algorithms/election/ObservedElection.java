@@ -56,13 +56,31 @@ public final class ObservedElection {
     int victories;
     boolean isDisturbed;
 
-    /** Whether it began because a node missed a leader that was running and leading. */
-    boolean isFalseAlarm;
+    /** Why it began. */
+    final Occasion occasion;
 
-    ObservedElection(long atNanos, Address firstNode, String reason) {
+    /** A crash or a restart that made a further node start before all had agreed. */
+    private Optional<Occasion> laterOccasion = Optional.empty();
+
+    ObservedElection(long atNanos, Address firstNode, String reason, Occasion occasion) {
+        this.occasion = occasion;
         this.atNanos = atNanos;
         this.firstNode = firstNode;
         this.reason = reason;
+    }
+
+    void addOccasion(Occasion later) {
+        if (laterOccasion.isEmpty()
+                && later.kind() != occasion.kind()
+                && (later.kind() == Occasion.Kind.CRASH || later.kind() == Occasion.Kind.RESTART)) {
+            laterOccasion = Optional.of(later);
+        }
+    }
+
+    /** What it belongs to, such as {@code at the start and after p7's crash}. */
+    String phrase() {
+        return occasion.phrase()
+                + laterOccasion.map(later -> " and " + later.phrase()).orElse("");
     }
 
     boolean isUnderWay() {

@@ -76,7 +76,8 @@ class AnswerTest {
         for (String form : List.of("--brief", "--details", "--json")) {
             Shell.Said said = Shell.in(directory).run("run", "bully-leader-crash", "--seed", "7", form);
 
-            said.assertSays(ExitCode.OK, "no node leads for 6.566 s (3 gaps).", "3 of the elections are false alarms");
+            said.assertSays(
+                    ExitCode.OK, "no node leads for 6.566 s (3 gaps).", "is still running", "At 13.6 s", " at 19.1 s");
             assertFalse(said.out().contains("\u00a0"), said.out());
         }
     }

@@ -343,7 +343,9 @@ class SweepCommandTest {
 
     @Test
     void namesThePointsOfItsAnswerInWords() {
-        sweep("--brief").assertSays(1, "with network loss 0% and 3 nodes");
+        shell.run("sweep", "own.yaml", "--vary", "network.loss=0%", "--vary", "nodes.p.count=3,5", "--brief")
+                .assertSays(0, "goes from 14 with network loss 0% and 3 nodes");
+        assertFalse(sweep("--brief").out().contains("goes from"));
     }
 
     @Test

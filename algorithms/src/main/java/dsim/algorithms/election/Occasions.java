@@ -1,0 +1,100 @@
+package dsim.algorithms.election;
+
+import dsim.actor.Address;
+import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.ElectionObservation.LeaderLost;
+import dsim.algorithms.election.ElectionObservation.Withdrew;
+import dsim.algorithms.election.Occasion.Kind;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows the members of a run, to tell why one of them starts an election. */
+final class Occasions {
+
+    private final Map<ProcessId, Address> nodes = new HashMap<>();
+    private final Set<Address> members = new HashSet<>();
+
+    /** The leader that each node has accepted last. */
+    private final Map<Address, ProcessId> leaders = new HashMap<>();
+
+    /** The nodes that are down, or that have not known a leader since they joined. */
+    private final Map<Address, Occasion> unsettled = new HashMap<>();
+
+    private final Set<Address> paused = new HashSet<>();
+
+    /** The last return of a node since an election last began. */
+    private Optional<Occasion> lastReturn = Optional.empty();
+
+    void on(TraceEvent event) {
+        Address node = event.node();
+        switch (event.kind()) {
+            case CRASH -> {
+                paused.remove(node);
+                unsettled.put(node, occasion(Kind.CRASH, node));
+            }
+            case PAUSE -> paused.add(node);
+            case RESUME -> {
+                paused.remove(node);
+                lastReturn = Optional.of(occasion(Kind.RESUMPTION, node));
+            }
+            case OBSERVATION -> onObservation(node, event.subject());
+            default -> {}
+        }
+    }
+
+    private void onObservation(Address node, Object observation) {
+        if (observation instanceof Joined joined) {
+            nodes.put(joined.self(), node);
+            if (members.add(node)) {
+                unsettled.put(node, occasion(leaders.isEmpty() ? Kind.START : Kind.JOIN, node));
+            } else {
+                lastReturn = Optional.of(occasion(Kind.RESTART, node));
+                unsettled.put(node, lastReturn.get());
+            }
+        } else if (observation instanceof Withdrew) {
+            unsettled.put(node, occasion(Kind.WITHDRAWAL, node));
+        } else if (observation instanceof BecameLeader became) {
+            settle(node, became.self());
+        } else if (observation instanceof AcceptedLeader accepted) {
+            settle(node, accepted.leader());
+        }
+    }
+
+    private void settle(Address node, ProcessId leader) {
+        unsettled.remove(node);
+        leaders.put(node, leader);
+    }
+
+    /**
+     * Tells why a node misses its leader or starts an election in an event.
+     *
+     * @param isForStranger whether the node reacts to a message of another program
+     */
+    Occasion explain(TraceEvent event, boolean isForStranger) {
+        boolean missesLeader = event.subject() instanceof LeaderLost;
+        Optional<Occasion> returned = lastReturn.filter(any -> !missesLeader);
+        lastReturn = Optional.empty();
+        Address node = event.node();
+        Address leader = nodes.get(leaders.get(node));
+        if (unsettled.containsKey(node)) {
+            return unsettled.get(node);
+        } else if (leader == null) {
+            return occasion(missesLeader ? Kind.SILENCE : Kind.OTHER_PROGRAM, node);
+        } else if (unsettled.containsKey(leader)) {
+            return unsettled.get(leader);
+        } else if (paused.contains(leader)) {
+            return occasion(Kind.PAUSE, leader);
+        }
+        return isForStranger ? occasion(Kind.OTHER_PROGRAM, node) : returned.orElse(occasion(Kind.FALSE_ALARM, leader));
+    }
+
+    private static Occasion occasion(Kind kind, Address node) {
+        return new Occasion(kind, node.host());
+    }
+}
