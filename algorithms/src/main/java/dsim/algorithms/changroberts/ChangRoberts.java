@@ -19,6 +19,7 @@ import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.Comparison;
+import dsim.algorithms.election.study.Contender;
 import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 
@@ -59,5 +60,10 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
     @Override
     public ImmutableList<Comparison> comparisons() {
         return ChangRobertsTheory.COMPARISONS;
+    }
+
+    @Override
+    public ImmutableList<Contender> underLoss() {
+        return ImmutableList.of(new Contender(closedForms().algorithm(), "chang-roberts", Contender.Detection.NONE));
     }
 }

@@ -12,6 +12,7 @@ import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.UnnoticedCrash;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.Comparison;
+import dsim.algorithms.election.study.Contender;
 import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
 import java.util.Optional;
@@ -81,5 +82,10 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
     @Override
     public ImmutableList<Comparison> comparisons() {
         return RingTheory.COMPARISONS;
+    }
+
+    @Override
+    public ImmutableList<Contender> underLoss() {
+        return Contender.withTimeouts(closedForms().algorithm(), "ring");
     }
 }

@@ -14,6 +14,7 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.reports.wording.Fold;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -179,7 +180,8 @@ public final class TextPrinter {
                 && isShown(section)
                 && !table.rows().isEmpty()) {
             title(section);
-            TextTablePrinter.print(table, text, isBrief ? BRIEF_ROWS_MAX : ROWS_MAX);
+            int rowsMax = isBrief ? BRIEF_ROWS_MAX : ROWS_MAX;
+            TextTablePrinter.print(table, text, table.key().equals(Fold.NEVER) ? Integer.MAX_VALUE : rowsMax);
         }
     }
 

@@ -1,5 +1,6 @@
 package dsim.reports.print;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Column.Layout;
 import dsim.document.Command;
@@ -17,6 +18,10 @@ import java.util.stream.IntStream;
 final class TextTablePrinter {
 
     private static final int WORDS_MIN = 12;
+
+    /** A word of up to this length is never broken. Longer ones are usually hashes or paths. */
+    private static final int WHOLE_WORD_MAX = 16;
+
     private static final String INDENT = "  ";
     private static final String BELOW = "          ";
 
@@ -138,10 +143,11 @@ final class TextTablePrinter {
                 sum += INDENT.length() + needed[i];
             }
         }
+        int[] least = IntStream.range(0, needed.length).map(this::leastWidth).toArray();
         while (sum > room) {
             int widest = -1;
             for (int i = 0; i < needed.length; i++) {
-                boolean mayShrink = table.columns().get(i).layout() == Layout.LEFT && needed[i] > WORDS_MIN;
+                boolean mayShrink = table.columns().get(i).layout() == Layout.LEFT && needed[i] > least[i];
                 if (mayShrink && (widest < 0 || needed[i] > needed[widest])) {
                     widest = i;
                 }
@@ -153,6 +159,21 @@ final class TextTablePrinter {
             sum--;
         }
         return needed;
+    }
+
+    /** The width down to which a column of text may be narrowed. */
+    private int leastWidth(int column) {
+        int least = WORDS_MIN;
+        for (ImmutableList<Value> row : table.rows()) {
+            if (row.get(column) instanceof Value.Text cell) {
+                for (String word : Splitter.on(' ').split(cell.text())) {
+                    if (PlainText.size(word) <= WHOLE_WORD_MAX) {
+                        least = Math.max(least, PlainText.size(word));
+                    }
+                }
+            }
+        }
+        return least;
     }
 
     private void row(List<Value> cells, List<Integer> block) {

@@ -72,7 +72,8 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         int threads = jobs.count();
         O given = options.read(console, spec.commandLine().getParseResult());
         try (Interruption interruption = new Interruption(console)) {
-            StudyTrials trials = new StudyTrials(console, spec.commandLine().getParseResult(), threads, interruption);
+            StudyTrials trials =
+                    new StudyTrials(console, spec.commandLine().getParseResult(), files, threads, interruption);
             try {
                 Document report = study.report().apply(given, trials);
                 files.print(console, report);

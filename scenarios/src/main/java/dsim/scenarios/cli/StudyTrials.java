@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Trials;
 import dsim.algorithm.advice.Invocation;
+import dsim.algorithm.advice.SeededTrials;
 import dsim.check.Measurement;
 import dsim.check.Verdict;
 import dsim.document.Command;
@@ -14,6 +15,7 @@ import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
+import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LivePlan;
@@ -21,9 +23,13 @@ import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.WorkerPool;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
@@ -31,21 +37,28 @@ import java.util.function.Function;
 import picocli.CommandLine;
 
 /** Executes the trials of a study on several threads, until Ctrl-C. */
-final class StudyTrials implements Trials, Invocation {
+final class StudyTrials implements Trials, SeededTrials, Invocation {
 
     private static final String FILE = "trial.yaml";
 
     private final Console console;
     private final CommandLine.ParseResult parsed;
+    private final ReportOptions files;
     private final int threads;
     private final Interruption interruption;
     private final ScenarioReader reader;
     private int wanted;
     private int done;
 
-    StudyTrials(Console console, CommandLine.ParseResult parsed, int threads, Interruption interruption) {
+    StudyTrials(
+            Console console,
+            CommandLine.ParseResult parsed,
+            ReportOptions files,
+            int threads,
+            Interruption interruption) {
         this.console = console;
         this.parsed = parsed;
+        this.files = files;
         this.threads = threads;
         this.interruption = interruption;
         this.reader = new ScenarioReader(console.algorithms());
@@ -61,6 +74,11 @@ final class StudyTrials implements Trials, Invocation {
     @Override
     public Command command(String... arguments) {
         return console.call().with(arguments);
+    }
+
+    @Override
+    public boolean isTextOnly() {
+        return !files.isJson() && !files.isAsked();
     }
 
     /** The progress, such as {@code 7 of 40 trials}. */
@@ -102,7 +120,24 @@ final class StudyTrials implements Trials, Invocation {
 
     @Override
     public ImmutableMap<String, Measurement> simulate(String yaml, String... overrides) {
-        RunResult result = ScenarioRun.evaluate(read(yaml, overrides), interruption);
+        return measurements(ScenarioRun.evaluate(read(yaml, overrides), interruption));
+    }
+
+    @Override
+    public Prepared prepare(String yaml) {
+        Scenario scenario = read(yaml);
+        return (metric, seed, observer) -> {
+            TraceSink stop = event -> {
+                if (event.kind() == TraceEvent.Kind.TIMER && observer.isDone()) {
+                    throw new RunStoppedException("the trial has its result");
+                }
+            };
+            RunResult result = ScenarioRun.evaluate(scenario.withSeed(seed), observer, stop, interruption);
+            return Objects.requireNonNull(measurements(result).get(metric), metric);
+        };
+    }
+
+    private ImmutableMap<String, Measurement> measurements(RunResult result) {
         if (interruption.isWanted()) {
             throw new CancellationException();
         }

@@ -171,6 +171,15 @@ class ElectionsCommandTest {
     }
 
     @Test
+    void printsTheSameTablesWithoutTheElectionsThatOnlyFilesContain() {
+        String alone = measure("--sizes", "65", "--seeds", "1").out();
+        String withFile =
+                measure("--sizes", "65", "--seeds", "1", "--csv", "out.csv").out();
+
+        assertEquals(withFile.substring(0, withFile.indexOf("PASS")), alone.substring(0, alone.indexOf("PASS")));
+    }
+
+    @Test
     void rejectsInvalidOptions() {
         assertRefused("dsim: --sizes 4,1: must be 2 to 4096, not 1.\n", "--sizes", "4,1");
         assertRefused("dsim: --initiators some: expected a whole number, found 'some'.\n", "--initiators", "some");

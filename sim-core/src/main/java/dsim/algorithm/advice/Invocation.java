@@ -10,4 +10,7 @@ public interface Invocation {
 
     /** The dsim command with these arguments. */
     Command command(String... arguments);
+
+    /** Whether the report is only printed as text. A study may then skip the work for values that only JSON, CSV and the page contain. */
+    boolean isTextOnly();
 }

@@ -27,7 +27,12 @@ final class CaseTables {
     private record Line(MeasuredCase of, Size size) {
 
         Value theory(ClosedForm form, int decimals) {
-            return Value.of(form.messages().applyAsDouble(size.n()), decimals);
+            return messages(form.messages().applyAsDouble(size.n()), decimals);
+        }
+
+        /** Millions are shown without decimals, so that the table fits a line. */
+        static Value messages(double count, int decimals) {
+            return Value.of(count, count < 1e6 ? decimals : 0);
         }
 
         /** Half the width of the mean's interval, or why there is none. */
@@ -73,7 +78,7 @@ final class CaseTables {
                         "mean",
                         "mean",
                         line -> line.size.mean().isPresent()
-                                ? Value.of(line.size.mean().getAsDouble(), 1)
+                                ? Line.messages(line.size.mean().getAsDouble(), 1)
                                 : Value.NONE)
                 .numbers(
                         "meanHalfWidth",
@@ -100,7 +105,7 @@ final class CaseTables {
 
     private static Optional<Value> growth(MeasuredCase measured) {
         List<Size> large = measured.sizes().stream()
-                .filter(size -> size.n() >= ElectionReport.FITTED_FROM)
+                .filter(size -> size.n() >= MeasuredCase.FITTED_FROM)
                 .toList();
         return large.size() < 3
                 ? Optional.empty()

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Doubles;
-import dsim.algorithms.election.study.ElectionReport.Row;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.reports.stats.Growth;
@@ -28,7 +27,7 @@ final class DeprecatedFields {
 
     private DeprecatedFields() {}
 
-    static Section of(List<Row> rows) {
+    static Section of(List<CountedElection> rows) {
         return new Value.Fields(() -> ImmutableMap.of(
                         "elections",
                         Lists.transform(
@@ -40,17 +39,17 @@ final class DeprecatedFields {
                 .asSection();
     }
 
-    private static String course(Row row) {
+    private static String course(CountedElection row) {
         String title =
                 row.algorithm().algorithm() + ", " + row.trial().situation().title();
         return COURSES.getOrDefault(title, title);
     }
 
     /** How the most expensive election of each course grows with the number of nodes. */
-    private static List<?> growth(List<Row> rows) {
+    private static List<?> growth(List<CountedElection> rows) {
         Map<String, Map<Integer, Double>> worst = new LinkedHashMap<>();
-        for (Row row : rows) {
-            if (row.trial().n() >= ElectionReport.FITTED_FROM) {
+        for (CountedElection row : rows) {
+            if (row.trial().n() >= MeasuredCase.FITTED_FROM) {
                 worst.computeIfAbsent(course(row), any -> new LinkedHashMap<>())
                         .merge(row.trial().n(), row.measured().total().all(), Math::max);
             }

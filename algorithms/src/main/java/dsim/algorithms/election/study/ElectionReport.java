@@ -7,13 +7,10 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
-import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.study.CaseTables.Counting;
 import dsim.algorithms.election.study.Comparison.Start;
-import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
@@ -23,7 +20,6 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -34,59 +30,23 @@ import java.util.OptionalDouble;
 /**
  * The messages that elections cost, measured and by the closed forms.
  *
+ * @param algorithms in the order of the tables
+ * @param sizes the requested numbers of nodes
  * @param rows the elections with the requested numbers of nodes, crashed nodes included
  * @param forRanking further elections, in which the requested numbers of nodes are alive
  */
-record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
-
-    /** The smallest size that enters the fit. With fewer nodes, the lower-order terms bend the curve. */
-    static final int FITTED_FROM = 16;
-
-    /**
-     * An election and its cost.
-     *
-     * @param comparisons the comparisons of the row's algorithm
-     * @param areAllStarters whether each node was the starter once
-     * @param acks the number of acknowledgements, which {@code measured} leaves out
-     */
-    record Row(
-            ClosedForms algorithm,
-            ImmutableList<Comparison> comparisons,
-            boolean areAllStarters,
-            ElectionTrial trial,
-            ElectionCost measured,
-            double acks) {
-
-        private double largestDifference() {
-            return trial.difference(measured).values().stream()
-                    .mapToDouble(StrictMath::abs)
-                    .max()
-                    .orElse(0);
-        }
-
-        double total() {
-            return measured.total().all();
-        }
-
-        /** The number of crashed nodes; empty if the election belongs to no comparison. */
-        Optional<Integer> dead() {
-            return comparisons.stream()
-                    .filter(each -> each.trials().contains(trial.situation()))
-                    .findFirst()
-                    .map(Comparison::dead);
-        }
-
-        Role role() {
-            return trial.situation().role();
-        }
-    }
+record ElectionReport(
+        ImmutableList<ClosedForms> algorithms,
+        ImmutableSortedSet<Integer> sizes,
+        ImmutableList<CountedElection> rows,
+        ImmutableList<CountedElection> forRanking) {
 
     /** The algorithms with the closed forms of their own tables, whatever their situation. */
     private ImmutableList<MeasuredCase> own() {
         return byAlgorithm(rows).stream().map(MeasuredCase::own).collect(toImmutableList());
     }
 
-    private static ImmutableList<MeasuredCase> compared(Start start, List<Row> rows) {
+    private ImmutableList<MeasuredCase> compared(Start start, List<CountedElection> rows) {
         return byAlgorithm(rows).stream()
                 .flatMap(ofOne -> ofOne.get(0).comparisons().stream()
                         .filter(each -> each.start() == start)
@@ -94,15 +54,18 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                 .collect(toImmutableList());
     }
 
-    private static Collection<List<Row>> byAlgorithm(List<Row> rows) {
-        return Multimaps.asMap(Multimaps.index(rows, Row::algorithm)).values();
+    private List<ImmutableList<CountedElection>> byAlgorithm(List<CountedElection> rows) {
+        return algorithms.stream()
+                .map(Multimaps.index(rows, CountedElection::algorithm)::get)
+                .filter(ofOne -> !ofOne.isEmpty())
+                .toList();
     }
 
-    private ImmutableList<Row> all() {
+    private ImmutableList<CountedElection> all() {
         return ImmutableList.copyOf(Iterables.concat(rows, forRanking));
     }
 
-    private ImmutableList<Row> wrong() {
+    private ImmutableList<CountedElection> wrong() {
         return all().stream().filter(row -> row.largestDifference() > 0).collect(toImmutableList());
     }
 
@@ -148,11 +111,6 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
         return name.isEmpty() ? "" : name + ending;
     }
 
-    private ImmutableSortedSet<Integer> sizes() {
-        return ImmutableSortedSet.copyOf(
-                Lists.transform(rows, row -> row.trial().n()));
-    }
-
     private Table situations() {
         return Table.of(
                         "situations",
@@ -162,7 +120,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                                         row -> Map.entry(
                                                 row.algorithm().algorithm(),
                                                 row.trial().situation()),
-                                        Row::largestDifference))
+                                        CountedElection::largestDifference))
                                 .asMap()
                                 .entrySet())
                 .words("algorithm", "algorithm", each -> each.getKey().getKey())
@@ -181,7 +139,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
 
     /** All elections, for the CSV file. The last column marks the elections whose counts the answer prints. */
     private Table data() {
-        Map<Row, String> printed = new HashMap<>();
+        Map<CountedElection, String> printed = new HashMap<>();
         for (Start start : Start.values()) {
             for (MeasuredCase each : compared(start, all())) {
                 sizes().forEach(live -> each.worstElection(live).ifPresent(row -> printed.put(row, start.title)));
@@ -195,7 +153,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
                 .build();
     }
 
-    private static Table.Columns<Row> elections(String key, List<Row> rows) {
+    private static Table.Columns<CountedElection> elections(String key, List<CountedElection> rows) {
         return Table.of(key, "", rows)
                 .words("algorithm", "algorithm", row -> row.algorithm().algorithm())
                 .words("situation", "situation", row -> row.trial().situation().title())
@@ -213,7 +171,7 @@ record ElectionReport(ImmutableList<Row> rows, ImmutableList<Row> forRanking) {
     }
 
     Document document() {
-        ImmutableList<Row> wrong = wrong();
+        ImmutableList<CountedElection> wrong = wrong();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         ElectionAnswer answer = new ElectionAnswer(sizes().asList(), wrong.isEmpty());
         for (Start start : Start.values()) {

@@ -2,7 +2,6 @@ package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.election.study.ClosedForms.ClosedForm;
-import dsim.algorithms.election.study.ElectionReport.Row;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import dsim.reports.stats.Interval;
 import dsim.reports.stats.Summary;
@@ -31,6 +30,9 @@ record MeasuredCase(
         ClosedForm worst,
         ImmutableList<Size> sizes) {
 
+    /** The smallest size that enters the fit of the growth. With fewer nodes, the lower-order terms bend the curve. */
+    static final int FITTED_FROM = 16;
+
     private static final double LEVEL = 0.95;
 
     /** With fewer nodes there are so few different counts that Student's t covers too rarely. */
@@ -41,14 +43,14 @@ record MeasuredCase(
      *
      * @param isConstant whether all such elections cost the same by the closed forms
      */
-    record Size(int n, ImmutableList<Row> rows, boolean isConstant) {
+    record Size(int n, ImmutableList<CountedElection> rows, boolean isConstant) {
 
         double best() {
-            return rows.stream().mapToDouble(Row::total).min().orElseThrow();
+            return rows.stream().mapToDouble(CountedElection::total).min().orElseThrow();
         }
 
         double worst() {
-            return rows.stream().mapToDouble(Row::total).max().orElseThrow();
+            return rows.stream().mapToDouble(CountedElection::total).max().orElseThrow();
         }
 
         /** The mean number of messages; empty if the number is known for some starters only. */
@@ -60,7 +62,7 @@ record MeasuredCase(
             double[] totals = rows.stream()
                     .filter(row -> row.role() == Role.SAMPLE
                             || row.role() != Role.EXTREME && (row.areAllStarters() || isConstant))
-                    .mapToDouble(Row::total)
+                    .mapToDouble(CountedElection::total)
                     .toArray();
             return totals.length == 0 ? Optional.empty() : Optional.of(Summary.of(totals));
         }
@@ -77,7 +79,7 @@ record MeasuredCase(
     }
 
     /** An algorithm in the situation of its {@link ClosedForms}, from all its elections. */
-    static MeasuredCase own(List<Row> rows) {
+    static MeasuredCase own(List<CountedElection> rows) {
         ClosedForms forms = rows.get(0).algorithm();
         return new MeasuredCase(
                 forms.algorithm(),
@@ -90,7 +92,7 @@ record MeasuredCase(
     }
 
     /** An algorithm in a situation in which it is compared, from all its elections. */
-    static MeasuredCase of(Comparison comparison, List<Row> rows) {
+    static MeasuredCase of(Comparison comparison, List<CountedElection> rows) {
         return new MeasuredCase(
                 rows.get(0).algorithm().algorithm(),
                 Optional.of(comparison),
@@ -104,7 +106,8 @@ record MeasuredCase(
                         comparison.best().equals(comparison.worst())));
     }
 
-    private static ImmutableList<Size> sizes(List<Row> rows, Predicate<Row> isOfCase, boolean isConstant) {
+    private static ImmutableList<Size> sizes(
+            List<CountedElection> rows, Predicate<CountedElection> isOfCase, boolean isConstant) {
         return rows.stream()
                 .filter(isOfCase)
                 .collect(Collectors.groupingBy(row -> row.trial().n(), TreeMap::new, ImmutableList.toImmutableList()))
@@ -134,8 +137,9 @@ record MeasuredCase(
     }
 
     /** The first of the elections that needed the most messages with this number of live nodes. */
-    Optional<Row> worstElection(int live) {
-        return withLive(live).flatMap(size -> size.rows().stream().max(Comparator.comparingDouble(Row::total)));
+    Optional<CountedElection> worstElection(int live) {
+        return withLive(live)
+                .flatMap(size -> size.rows().stream().max(Comparator.comparingDouble(CountedElection::total)));
     }
 
     /** The number of all nodes, n, at a number of live ones. */

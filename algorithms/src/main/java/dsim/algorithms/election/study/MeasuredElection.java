@@ -14,4 +14,9 @@ public interface MeasuredElection {
     default ImmutableList<Comparison> comparisons() {
         return ImmutableList.of();
     }
+
+    /** The settings in which it takes part in the study under loss. */
+    default ImmutableList<Contender> underLoss() {
+        return ImmutableList.of();
+    }
 }
