@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -12,9 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -153,6 +157,63 @@ class AlphaCommandTest {
         List<String> all = new ArrayList<>(List.of(some));
         all.addAll(List.of(others));
         return all.toArray(String[]::new);
+    }
+
+    /** Each of N peers adds m links, except for the first m peers, which find fewer others. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void givesEachNewPeerTheRequestedLinks(int m) {
+        JsonNode json = json(
+                "--links",
+                "" + m,
+                "--rules",
+                "uniform,preferential",
+                "--sizes",
+                "30,1100",
+                "--seeds",
+                "1",
+                "--bootstrap",
+                "0");
+
+        assertEquals(m == 1 ? 4 : 6, json.get("overlays").size());
+        for (JsonNode overlay : json.get("overlays")) {
+            assertEquals(
+                    m * overlay.get("peers").asInt() - m * (m + 1) / 2,
+                    overlay.get("edges").asInt());
+        }
+    }
+
+    @Test
+    void tabulatesEachSizeInTheShortAnswer() {
+        String[] study = {"--rules", "uniform", "--sizes", "8,30,70", "--seeds", "1..2", "--bootstrap", "0"};
+
+        String row = measure(join(study, "--brief"))
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("  uniform"))
+                .findFirst()
+                .orElseThrow();
+
+        assertArrayEquals(
+                json(study)
+                        .get("overlays")
+                        .valueStream()
+                        .mapToDouble(fit -> fit.get("alpha").asDouble())
+                        .toArray(),
+                Pattern.compile("[0-9.]+")
+                        .matcher(row)
+                        .results()
+                        .mapToDouble(number -> Double.parseDouble(number.group()))
+                        .toArray(),
+                0.005);
+    }
+
+    @Test
+    void printsTheSameTextWithoutTheTestsThatOnlyFilesContain() {
+        String[] study = {"--sizes", "4,40", "--seeds", "1..2", "--bootstrap", "20"};
+
+        assertEquals(
+                measure(join(study, "--csv", "out.csv")).out(), measure(study).out());
     }
 
     @Test

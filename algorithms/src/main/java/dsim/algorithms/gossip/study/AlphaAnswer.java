@@ -18,6 +18,7 @@ import dsim.reports.wording.PValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The answer of {@code measure alpha}: whether the claim of a lab holds, which rules build a power law, and their exponents. */
 final class AlphaAnswer {
@@ -27,7 +28,17 @@ final class AlphaAnswer {
     static Answer of(AlphaReport report) {
         List<String> found =
                 Lists.transform(report.powerLaws(), fit -> powerLaw(fit) + rejection(report.largest(fit.theory())));
-        Table table = Table.of(
+        Table table = report.sizes().size() == 1 ? ofOneSize(report) : bySize(report);
+        List<String> sentences = new ArrayList<>();
+        AlphaClaim.conclusion(report).ifPresent(sentences::add);
+        sentences.addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found);
+        int conclusions = sentences.size();
+        AlphaClaim.comparison(report).ifPresent(sentences::add);
+        return new Answer(ImmutableList.copyOf(sentences), ImmutableList.of(table)).leadingWith(conclusions);
+    }
+
+    private static Table ofOneSize(AlphaReport report) {
+        return Table.of(
                         "",
                         "α by the discrete fit, with its 95 % interval and p-value",
                         Lists.transform(report.rules(), report::largest))
@@ -48,12 +59,34 @@ final class AlphaAnswer {
                                 .map(test -> Value.of(test.p(), 2)))
                 .words("", "power law?", AlphaAnswer::finding)
                 .build();
-        List<String> sentences = new ArrayList<>();
-        AlphaClaim.conclusion(report).ifPresent(sentences::add);
-        sentences.addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found);
-        int conclusions = sentences.size();
-        AlphaClaim.comparison(report).ifPresent(sentences::add);
-        return new Answer(ImmutableList.copyOf(sentences), ImmutableList.of(table)).leadingWith(conclusions);
+    }
+
+    /** The discrete fit of evenly spread degrees finds no tail and means nothing. So these rules get the usual fit, which the lab uses. */
+    private static Table bySize(AlphaReport report) {
+        Predicate<AttachmentTheory> isEven = rule -> report.largest(rule).isEven();
+        String title = "α by the discrete fit, in parentheses for small samples"
+                + (report.rules().stream().anyMatch(isEven) ? "; * by the usual fit" : "");
+        Table.Columns<AttachmentTheory> table = Table.of("", title, report.rules())
+                .words("", "rule", rule -> rule.title() + (isEven.test(rule) ? " *" : ""));
+        for (int n : report.sizes()) {
+            table.numbers(
+                    "",
+                    (n == report.sizes().first() ? "N\u00a0=\u00a0" : "") + Numbers.grouped(n),
+                    rule -> report.of(rule).stream()
+                            .filter(fit -> fit.n() == n)
+                            .findFirst()
+                            .flatMap(fit -> isEven.test(rule)
+                                    ? fit.usualAlpha().map(alpha -> Numbers.fixed(alpha, 2))
+                                    : discreteAlpha(fit)));
+        }
+        return table.words("", "last N: power law?", rule -> finding(report.largest(rule)))
+                .build();
+    }
+
+    private static Optional<String> discreteAlpha(DegreeFit fit) {
+        return fit.study()
+                .map(study -> Numbers.fixed(study.fit().alpha(), 2))
+                .map(alpha -> fit.isLargeEnough() ? alpha : "(" + alpha + ")");
     }
 
     /** The remarks that only the whole report shows. */
@@ -140,8 +173,8 @@ final class AlphaAnswer {
         }
         return switch (fit.study().get().finding()) {
             case POWER_LAW -> "yes";
-            case REJECTED -> isInTheoryOnly(fit) ? "in theory; test fails" : "no: fails the test";
-            case UNDECIDED -> "another law fits too";
+            case REJECTED -> isInTheoryOnly(fit) ? "only approximately" : "no: fails the test";
+            case UNDECIDED -> "others fit as well";
             case NOT_ENOUGH_DATA -> "sample too small";
             case UNTESTED -> "not tested";
         };
@@ -150,7 +183,9 @@ final class AlphaAnswer {
     /** Where the published "3, then between 2 and 3" can come from; empty if that rule was not measured. */
     static Optional<String> originOfTheClaim(List<DegreeFit> all) {
         String exponents = exponents(all.stream()
-                .filter(fit -> fit.theory().rule().attach() == Attachment.Rule.CAPPED_RANDOM && fit.n() >= 20)
+                .filter(fit -> fit.theory().rule().attach() == Attachment.Rule.CAPPED_RANDOM
+                        && fit.theory().rule().links() == AlphaStudy.LINKS
+                        && fit.n() >= 20)
                 .toList());
         return exponents.isEmpty()
                 ? Optional.empty()

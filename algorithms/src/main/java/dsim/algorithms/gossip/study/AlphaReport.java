@@ -319,7 +319,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                         "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment"
                                 + " gives a power law for large degrees only, so large samples reject it from a small"
                                 + " x_min up.",
-                        "Quote the discrete fit. The usual fit treats degrees as continuous, which overestimates α; it is shown for comparison with programs that use it.",
+                        "Quote the discrete fit. The usual fit treats degrees as continuous, so its α may be too high or too low; it is shown for comparison with programs that use it.",
                         "An exponent between 2 and 3 proves nothing: a fit to all degrees gives one for uniform"
                                 + " attachment, too.",
                         "Method: A. Clauset, C. R. Shalizi, M. E. J. Newman, SIAM Review 51(4), 2009."
@@ -327,12 +327,16 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                                         ? ""
                                         : " More than " + Numbers.grouped(AlphaStudy.PROTOCOL_MAX)
                                                 + " peers join by the rule alone; --protocol simulates them too."))));
-        return new Document(
-                "Exponent of the gossip overlay",
-                Status.NONE,
-                "",
-                sections.build(),
-                Optional.of(data()),
-                ImmutableList.of());
+        return new Document(title(), Status.NONE, "", sections.build(), Optional.of(data()), ImmutableList.of());
+    }
+
+    private String title() {
+        return "Exponent of the gossip overlay"
+                + rules().stream()
+                        .map(AttachmentTheory::rule)
+                        .filter(rule -> rule.links() != AlphaStudy.LINKS && !OverlayGrowth.isQuadratic(rule.attach()))
+                        .findFirst()
+                        .map(rule -> "; the random rules give a new peer " + Numbers.counted(rule.links(), "link"))
+                        .orElse("");
     }
 }

@@ -31,12 +31,17 @@ record DegreeFit(
         Optional<PowerLawStudy> study,
         ImmutableList<PowerLawFit> usualFits) {
 
-    /** Fits power laws to the degrees of some overlays. */
+    /**
+     * Fits power laws to the degrees of some overlays.
+     *
+     * @param isTextOnly whether to skip the bootstrap of a tail that is too short, since only the data files contain its results
+     */
     static DegreeFit of(
             OverlayGrowth growth,
             boolean isByProtocol,
             ImmutableList<ImmutableIntArray> overlays,
-            PowerLawStudy.Plan plan) {
+            PowerLawStudy.Plan plan,
+            boolean isTextOnly) {
         int[] rising = overlays.stream()
                 .flatMapToInt(ImmutableIntArray::stream)
                 .sorted()
@@ -48,12 +53,15 @@ record DegreeFit(
                 PowerLawFit.usual(scale, tally).ifPresent(usualFits::add);
             }
         }
+        Tally all = Tally.of(rising);
+        boolean skipsTest =
+                isTextOnly && isFitted(all) && PowerLawFit.of(plan.scale(), all).tail() < PowerLawStudy.TAIL_MIN;
         return new DegreeFit(
                 new AttachmentTheory(growth.rule()),
                 growth.n(),
                 isByProtocol,
                 ImmutableIntArray.copyOf(rising),
-                study(Tally.of(rising), plan),
+                study(all, skipsTest ? plan.withSamples(0) : plan),
                 usualFits.build());
     }
 
@@ -87,8 +95,11 @@ record DegreeFit(
 
     /** The power law that fits some degrees best; empty if there are no two different ones. */
     static Optional<PowerLawStudy> study(Tally tally, PowerLawStudy.Plan plan) {
-        boolean isFitted = tally.distinct() - tally.indexOf(Double.MIN_VALUE) >= 2;
-        return isFitted ? Optional.of(PowerLawStudy.of(tally, plan)) : Optional.empty();
+        return isFitted(tally) ? Optional.of(PowerLawStudy.of(tally, plan)) : Optional.empty();
+    }
+
+    private static boolean isFitted(Tally tally) {
+        return tally.distinct() - tally.indexOf(Double.MIN_VALUE) >= 2;
     }
 
     Tally tally() {

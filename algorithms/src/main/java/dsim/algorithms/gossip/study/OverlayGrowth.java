@@ -2,16 +2,13 @@ package dsim.algorithms.gossip.study;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableIntArray;
-import dsim.actor.Address;
 import dsim.algorithm.Trials;
 import dsim.algorithms.gossip.protocol.Attachment;
-import dsim.algorithms.gossip.protocol.KnownPeers;
 import dsim.document.Numbers;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Lets n peers join one after the other, and returns their degrees. */
 record OverlayGrowth(Attachment rule, int n) {
@@ -50,7 +47,7 @@ record OverlayGrowth(Attachment rule, int n) {
     /** Applies the rule alone: each newcomer knows all others and their degrees. */
     ImmutableIntArray byRule(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "overlay").with(n));
-        return isQuadratic(rule.attach()) ? byRanking(rng) : new RandomGrowth(rule, n, rng).degrees();
+        return isQuadratic(rule.attach()) ? byRanking() : new RandomGrowth(rule, n, rng).degrees();
     }
 
     /** Whether the number of links, and so the time of the rule alone, grows with the square of the number of peers. */
@@ -60,16 +57,21 @@ record OverlayGrowth(Attachment rule, int n) {
                 || rule == Attachment.Rule.EVERYBODY;
     }
 
-    private ImmutableIntArray byRanking(Rng rng) {
-        KnownPeers known = new KnownPeers();
-        known.put(Address.of("peer0", 1), 0);
+    /** Keeps the degrees in falling order. It makes no difference to them which of two peers with equal degrees gets a link. */
+    private ImmutableIntArray byRanking() {
+        int[] degrees = new int[n];
         for (int newcomer = 1; newcomer < n; newcomer++) {
-            int[] chosen = rule.choose(known, rule.wanted(newcomer), rng);
-            for (int position : chosen) {
-                known.addLink(position);
+            int links = rule.wanted(newcomer);
+            for (int rank = 0; rank < links; rank++) {
+                degrees[rank]++;
             }
-            known.put(Address.of("peer" + newcomer, 1), chosen.length);
+            int place = newcomer;
+            while (place > 0 && degrees[place - 1] < links) {
+                degrees[place] = degrees[place - 1];
+                place--;
+            }
+            degrees[place] = links;
         }
-        return ImmutableIntArray.copyOf(IntStream.range(0, n).map(known::degree));
+        return ImmutableIntArray.copyOf(degrees);
     }
 }
