@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
 final class ElectionTable implements ReportObserver {
     private static final int LISTED_MAX = 6;
 
+    /** With more elections, their number explains the cost better than the starters of one do. */
+    private static final int FEW = 3;
+
     private final ElectionHistory history;
     private final ImmutableSet<String> kinds;
     private final ElectionVerbs verbs = new ElectionVerbs();
@@ -153,7 +156,7 @@ final class ElectionTable implements ReportObserver {
         }
         return all.stream()
                 .max(Comparator.comparingInt(election -> election.messages.size()))
-                .filter(election -> election.starters() > 1)
+                .filter(election -> election.starters() > 1 && all.size() <= FEW)
                 .map(election -> election.starters() + " nodes start "
                         + (all.size() == 1 ? "it" : "the most expensive one") + " independently.")
                 .orElse("");
