@@ -30,6 +30,7 @@ public final class Appearance {
     private Optional<Address> pointer = Optional.empty();
     private OptionalDouble turn = OptionalDouble.empty();
     private ImmutableList<Address> path = ImmutableList.of();
+    private ImmutableList<String> pathLabels = ImmutableList.of();
     private String cellsTitle = "";
     private ImmutableList<String> cells = ImmutableList.of();
     private int marked;
@@ -55,6 +56,7 @@ public final class Appearance {
         copy.pointer = pointer;
         copy.turn = turn;
         copy.path = path;
+        copy.pathLabels = pathLabels;
         copy.cellsTitle = cellsTitle;
         copy.cells = cells;
         copy.marked = marked;
@@ -138,6 +140,17 @@ public final class Appearance {
 
     public ImmutableList<Address> path() {
         return path;
+    }
+
+    /** Writes a few words on each arrow of the {@link #path}, in the order of the arrows. */
+    public Appearance pathLabels(List<String> words) {
+        Appearance copy = copy();
+        copy.pathLabels = ImmutableList.copyOf(words);
+        return copy;
+    }
+
+    public ImmutableList<String> pathLabels() {
+        return pathLabels;
     }
 
     /**

@@ -85,6 +85,14 @@ function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour
     return true;
   }
 
+  const things = [...nodes, ...marks];
+  for (const {look: {path = [], pathLabels = []}} of things) {
+    pathLabels.forEach((text, i) => {
+      const [from, to] = [path[i], path[i + 1]].map(stop => things[stop]?.point);
+      // A label stands before the middle of its arrow, so that the labels of opposite arrows do not meet.
+      if (from && to) write(text, 0.7 * from[0] + 0.3 * to[0], 0.7 * from[1] + 0.3 * to[1] + 4, colour.ink, BOLD, 10);
+    });
+  }
   for (const mark of marks.filter(each => each.point && each.look.label).slice(-NAMED_MAX)) {
     const line = {text: mark.look.label, style: tintOf(mark.look, colour) ?? colour.faint, isBold: Boolean(mark.look.group)};
     if (!mark.look.isOnRing) write(line.text, ...mark.point, line.style, BOLD, 14);

@@ -79,8 +79,20 @@ final class AnimatedStyles {
             for (int i = 1; i < look.path().size(); i++) {
                 arrows.append(arrow(look.path().get(i - 1), look.path().get(i), nanos, colour(look), true));
             }
-            return arrows.toString();
+            return arrows + pathLabels(look, nanos);
         });
+    }
+
+    /** A label stands before the middle of its arrow, so that the labels of opposite arrows do not meet. */
+    private String pathLabels(Look look, long nanos) {
+        List<String> words = look.state().pathLabels();
+        StringBuilder labels = new StringBuilder();
+        for (int i = 0; i < Math.min(words.size(), look.path().size() - 1); i++) {
+            Point2D from = place(look.path().get(i), nanos);
+            Point2D at = between(from, between(from, place(look.path().get(i + 1), nanos)));
+            labels.append(label(at.getX(), at.getY() + 4, "text-anchor='middle' class='halo'", words.get(i)));
+        }
+        return labels.toString();
     }
 
     /** The colours and shares of the nodes, and the marks. */

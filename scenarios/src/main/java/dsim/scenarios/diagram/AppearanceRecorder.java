@@ -54,6 +54,7 @@ final class AppearanceRecorder {
             OptionalDouble turn,
             ImmutableList<String> path,
             ImmutableList<Table> tables,
+            ImmutableList<String> pathLabels,
             Row row) {}
 
     /**
@@ -157,6 +158,7 @@ final class AppearanceRecorder {
                 appearance.turn(),
                 ImmutableList.copyOf(Lists.transform(appearance.path(), this::nameOf)),
                 appearance.tables(),
+                ImmutableList.copyOf(Lists.transform(appearance.pathLabels(), text -> cut(text, LABEL_MAX))),
                 new Row(
                         cut(appearance.cellsTitle(), TEXT_MAX),
                         skipped,

@@ -179,6 +179,9 @@ final class NodeStyles {
         if (!look.path().isEmpty()) {
             json.put("path", look.path());
         }
+        if (!state.pathLabels().isEmpty()) {
+            json.put("pathLabels", state.pathLabels());
+        }
         look.place().ifPresent(at -> {
             json.put("place", Scene.json(at));
             json.put("isOnRing", state.turn().isPresent());
