@@ -11,7 +11,6 @@ import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.network.Order;
 import dsim.network.TcpModel;
-import dsim.reports.table.SavedText;
 import dsim.scenarios.model.LinkChange;
 import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.NetworkPlan;
@@ -27,11 +26,9 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.schema.VariantType;
 import dsim.scenarios.yaml.ResourceLoader;
-import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.Encoding;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -305,31 +302,11 @@ final class NetworkFormat {
 
     private static Optional<ImmutableList<Duration>> measured(
             String file, Optional<String> column, SourceRange place, Scope scope) {
-        try {
-            byte[] bytes = scope.files().read(path(file, place.origin(), scope.files()));
-            if (bytes.length > ResourceLoader.MOST_BYTES) {
-                return scope.refuse(place, "this file exceeds the limit of 16 MiB");
-            }
-            String text = SavedText.decode(bytes);
+        return NamedFiles.read(file, place, scope, text -> {
             LatencyTable table = PingOutput.matches(text) ? PingOutput.parse(text) : LatencyTable.parse(text, column);
             table.remark().ifPresent(remark -> scope.diagnostics().warning(place, "read " + remark));
-            return Optional.of(table.values());
-        } catch (IOException e) {
-            return scope.refuse(place, "this file cannot be read");
-        } catch (IllegalArgumentException e) {
-            return scope.refuse(place, "this file: " + e.getMessage());
-        }
-    }
-
-    /** The path of a file from the working directory: beside the scenario that names it if it is there, or else as given. */
-    private static String path(String file, Source scenario, ResourceLoader files) {
-        String beside = scenario.kind() == Source.Kind.FILE ? ScenarioTree.beside(scenario.name(), file) : file;
-        try {
-            files.read(beside);
-            return beside;
-        } catch (IOException e) {
-            return file;
-        }
+            return table.values();
+        });
     }
 
     /** Gives the files of latencies in a scenario their paths, so that it can be saved in the working directory. */
@@ -340,7 +317,10 @@ final class NetworkFormat {
             Optional<String> file = mapping.text(FILE.name());
             if (file.isPresent() && mapping.text("dist").equals(Optional.of("empirical"))) {
                 SourceRange place = mapping.valuePlace(FILE.name());
-                mapping.put(FILE.name(), place, new Tree.Leaf(place, path(file.get(), place.origin(), files), true));
+                mapping.put(
+                        FILE.name(),
+                        place,
+                        new Tree.Leaf(place, NamedFiles.path(file.get(), place.origin(), files), true));
             }
             mapping.entries().values().forEach(entry -> resolveFiles(entry.value(), files));
         }

@@ -45,7 +45,7 @@ public final class ConfigSchema<C extends Record> {
     private sealed interface Part {
 
         /** A parameter. */
-        record Single(Parameter<?> parameter, Param declaration, Class<?> type) implements Part {}
+        record Single(Parameter<?> parameter, Param declaration, Class<?> type, Type generic) implements Part {}
 
         /** A record of parameters at the same level. */
         record Nested(ConfigSchema<?> record) implements Part {}
@@ -74,6 +74,25 @@ public final class ConfigSchema<C extends Record> {
         this.parameters = all.build();
         this.shared = equal.build();
         this.limits = bounds.buildOrThrow();
+    }
+
+    /** The parameters whose value is a table that a file can provide, with their readers. */
+    public ImmutableMap<Parameter<?>, TableReader> tables() {
+        ImmutableMap.Builder<Parameter<?>, TableReader> tables = ImmutableMap.builder();
+        for (Part part : parts) {
+            if (part instanceof Part.Nested nested) {
+                tables.putAll(nested.record().tables());
+            } else if (part instanceof Part.Single single
+                    && single.declaration().file()) {
+                Type content = single.generic() instanceof ParameterizedType optional
+                        ? optional.getActualTypeArguments()[0]
+                        : single.generic();
+                if (content instanceof Class<?> type) {
+                    TableReader.of(type).ifPresent(reader -> tables.put(single.parameter(), reader));
+                }
+            }
+        }
+        return tables.buildOrThrow();
     }
 
     private static String limits(Param declaration) {
@@ -111,7 +130,8 @@ public final class ConfigSchema<C extends Record> {
     private static Part part(RecordComponent component) {
         Param declaration = component.getAnnotation(Param.class);
         if (declaration != null) {
-            return new Part.Single(parameter(component, declaration), declaration, component.getType());
+            return new Part.Single(
+                    parameter(component, declaration), declaration, component.getType(), component.getGenericType());
         } else if (component.getType().isRecord()) {
             return new Part.Nested(of(component.getType().asSubclass(Record.class)));
         }
@@ -295,12 +315,14 @@ public final class ConfigSchema<C extends Record> {
         }
     }
 
-    private static Object invoked(Method parse, String text) {
+    static Object invoked(Method parse, String text) {
         try {
             return parse.invoke(null, text);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException refused) {
                 throw refused;
+            } else if (e.getCause() instanceof OutOfMemoryError full) {
+                throw full;
             }
             throw new AssertionError(e.getCause());
         } catch (IllegalAccessException e) {

@@ -12,6 +12,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.FileBytes;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Suggestions;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -90,11 +91,11 @@ public final class ScenarioSource {
     }
 
     private ParseResult read(String nameOrFile, Overrides overrides, ScenarioReader reader) {
+        ResourceLoader folder = ResourceLoader.folder(console.directory(), ImmutableMap.of(), console.inputs()::read);
         if (console.algorithms().scenarios().has(nameOrFile)) {
-            return reader.read(nameOrFile + ".yaml", console.algorithms().scenarios(), overrides);
+            return reader.read(nameOrFile + ".yaml", name -> shippedOrOwn(name, folder), overrides);
         }
         Path file = console.directory().resolve(nameOrFile);
-        ResourceLoader folder = ResourceLoader.folder(console.directory(), ImmutableMap.of(), console.inputs()::read);
         if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             byte[] bytes = piped.computeIfAbsent(
                     nameOrFile,
@@ -115,6 +116,15 @@ public final class ScenarioSource {
         }
         ArgumentHints.refuseOtherKinds(console, nameOrFile, file);
         return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
+    }
+
+    /** With {@code --set}, a shipped scenario can name one of the user's files. */
+    private byte[] shippedOrOwn(String name, ResourceLoader folder) throws IOException {
+        try {
+            return console.algorithms().scenarios().read(name);
+        } catch (FileNotFoundException e) {
+            return folder.read(name);
+        }
     }
 
     static boolean isYaml(String file) {
