@@ -36,14 +36,16 @@ public record FeedConfig(
         double gap,
 
         @Param(
-                value =
-                        "table with the columns time,base,quote,price, which is published once instead of random prices",
+                value = "table with the columns time,base,quote,price, which is published instead of random prices",
                 absent = "never",
                 file = true)
         Optional<QuoteScript> script,
 
         @Param(value = "whether a request can name another host as subscriber", byDefault = "false")
-        boolean anyHost) {
+        boolean anyHost,
+
+        @Param(value = "plays the script anew for each subscriber that asks, instead of only once", byDefault = "false")
+        boolean repeat) {
 
     /** The number of steps of a planted cycle. */
     public enum Cycle {

@@ -23,11 +23,14 @@ public final class PriceFeed implements AlgorithmProvider {
                 .revision(
                         2, "the columns units, bid and ask of a table of rates are used, and its day numbers are dates")
                 .server()
+                .report("script", UnfinishedScript::new)
                 .narrator(FeedNarration.SENTENCES)
                 .serve(
                         "pricefeed",
                         "Publishes exchange rates by UDP to its subscribers",
-                        mode -> mode.port(config -> PORT).scenario(none -> "nodes: {feed: {run: pricefeed}}"))
+                        mode -> mode.port(config -> PORT)
+                                .byDefault("repeat", "true")
+                                .scenario(none -> "nodes: {feed: {run: pricefeed}}"))
                 .build());
     }
 }

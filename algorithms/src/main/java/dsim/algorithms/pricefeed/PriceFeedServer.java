@@ -1,7 +1,9 @@
 package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -13,14 +15,14 @@ import dsim.algorithms.pricefeed.FeedObservation.ScriptFinished;
 import dsim.algorithms.pricefeed.FeedObservation.Subscribed;
 import dsim.algorithms.pricefeed.FeedObservation.SubscriptionExpired;
 import dsim.algorithms.pricefeed.FeedObservation.SubscriptionRefused;
-import dsim.algorithms.pricefeed.QuoteScript.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A price feed: publishes quotes to its subscribers by UDP until their subscriptions expire.
@@ -31,7 +33,8 @@ import java.util.Map;
  * them, unless {@link FeedConfig#anyHost} is set, so that the feed cannot be used to flood others; each planted opportunity is a
  * definite cycle whose quotes are all in one publication, and late publications contain none, so that there is a ground truth.
  *
- * <p>Timestamps follow the node's own clock. A script starts with the first request.
+ * <p>Timestamps follow the node's own clock. A script starts with the first request, and all subscribers share it. With {@link
+ * FeedConfig#repeat}, each request starts the script for its subscriber alone, unless the script is still playing for that subscriber.
  */
 public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer.Timer> {
 
@@ -45,10 +48,11 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
     private final Context<FeedMessage, Timer> context;
     private final Fluctuation prices;
     private final Map<Address, Duration> subscribedUntil = new LinkedHashMap<>();
-    private boolean isPublishing;
-    private int rowsOut;
-    private Duration scriptBegun = Duration.ZERO;
-    private long scriptBegunMicros;
+
+    /** The unfinished passes through the script, by the subscriber whose request began them. */
+    private final Map<Address, Playback> playbacks = new LinkedHashMap<>();
+
+    private boolean hasPlayed;
 
     public PriceFeedServer(FeedConfig config, Context<FeedMessage, Timer> context) {
         this.config = config;
@@ -75,10 +79,23 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
         } else {
             subscribedUntil.put(subscriber, context.uptime().plus(config.lifetime()));
             context.emit(new Subscribed(subscriber, isNew));
-            if (config.script().isEmpty() ? isNew : !isPublishing) {
-                isPublishing = true;
+            if (config.script().isPresent()) {
+                play(config.script().get(), subscriber);
+            } else if (isNew) {
                 publish();
             }
+        }
+    }
+
+    private void play(QuoteScript script, Address subscriber) {
+        if (playbacks.size()
+                >= SUBSCRIBERS) { // until then, a subscriber whose subscription has expired can resume its pass
+            playbacks.keySet().retainAll(subscribedUntil.keySet());
+        }
+        if (config.repeat() ? !playbacks.containsKey(subscriber) : !hasPlayed) {
+            hasPlayed = true;
+            playbacks.put(subscriber, new Playback(script, context.uptime(), micros(context.now())));
+            publish();
         }
     }
 
@@ -100,7 +117,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
     private void publish() {
         removeExpired();
         if (config.script().isPresent()) {
-            publishRows(config.script().get().rows());
+            publishRows(config.script().get());
         } else if (!subscribedUntil.isEmpty()) {
             publishTick();
             context.setTimer(Timer.PUBLICATION, config.every());
@@ -109,46 +126,39 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
 
     private void publishTick() {
         Fluctuation.Tick tick = prices.next(micros(context.now()));
-        send(tick.quotes(), tick.isLate());
+        send(tick.quotes(), subscribedUntil.keySet(), tick.isLate());
         tick.planted().ifPresent(context::emit);
     }
 
     /** Publishes all rows that are due, and sets the timer for the next one. */
-    private void publishRows(ImmutableList<Row> rows) {
-        if (rowsOut == 0) {
-            scriptBegun = context.uptime();
-            scriptBegunMicros = micros(context.now());
-        }
-        long first = rows.get(0).arrivesMicros();
-        List<Quote> due = new ArrayList<>();
-        while (rowsOut < rows.size() && untilArrival(rows.get(rowsOut), first).compareTo(Duration.ZERO) <= 0) {
-            Quote quote = rows.get(rowsOut++).quote();
-            due.add(new Quote(
-                    Math.max(0, scriptBegunMicros + quote.micros() - first),
-                    quote.base(),
-                    quote.in(),
-                    config.layout().rounded(quote.price())));
-        }
-        if (!due.isEmpty()) {
-            send(due, false);
-        }
-        if (rowsOut < rows.size()) {
-            context.setTimer(Timer.PUBLICATION, untilArrival(rows.get(rowsOut), first));
-        } else if (!due.isEmpty()) {
-            context.emit(new ScriptFinished(rows.size()));
-        }
+    private void publishRows(QuoteScript script) {
+        playbacks.forEach((subscriber, playback) -> {
+            List<Quote> due = playback.advanceTo(context.uptime(), config.layout());
+            if (!due.isEmpty()) {
+                send(
+                        due,
+                        config.repeat()
+                                ? Sets.intersection(ImmutableSet.of(subscriber), subscribedUntil.keySet())
+                                : subscribedUntil.keySet(),
+                        false);
+            }
+            if (playback.isFinished()) {
+                context.emit(new ScriptFinished(script.rows().size()));
+            }
+        });
+        playbacks.values().removeIf(Playback::isFinished);
+        playbacks.values().stream()
+                .map(Playback::nextDue)
+                .min(Comparator.naturalOrder())
+                .ifPresent(due -> context.setTimer(Timer.PUBLICATION, due.minus(context.uptime())));
     }
 
-    private Duration untilArrival(Row row, long first) {
-        return scriptBegun.plus(row.arrivesMicros() - first, ChronoUnit.MICROS).minus(context.uptime());
-    }
-
-    private void send(List<Quote> quotes, boolean isLate) {
+    private void send(List<Quote> quotes, Set<Address> subscribers, boolean isLate) {
         for (List<Quote> datagram : Lists.partition(quotes, Quotes.MOST)) {
             Quotes message = Quotes.of(ImmutableList.copyOf(datagram));
-            subscribedUntil.keySet().forEach(subscriber -> context.send(subscriber, message));
+            subscribers.forEach(subscriber -> context.send(subscriber, message));
         }
-        context.emit(new Published(quotes.size(), subscribedUntil.size(), isLate));
+        context.emit(new Published(quotes.size(), subscribers.size(), isLate));
     }
 
     private void removeExpired() {

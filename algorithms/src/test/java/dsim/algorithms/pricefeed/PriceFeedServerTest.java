@@ -35,7 +35,7 @@ class PriceFeedServerTest {
     private final RecordingContext<FeedMessage, Timer> context = new RecordingContext<>(FEED);
 
     private static FeedConfig config(Layout layout, FeedConfig.Cycle cycle, Optional<QuoteScript> script) {
-        return new FeedConfig(layout, SECOND, Duration.ofSeconds(19), 1, cycle, 0, 0.5, script, false);
+        return new FeedConfig(layout, SECOND, Duration.ofSeconds(19), 1, cycle, 0, 0.5, script, false, false);
     }
 
     private PriceFeedServer feed() {
@@ -67,7 +67,8 @@ class PriceFeedServerTest {
     })
     void publishesToOtherHostsOnlyIfConfigured(String from, String to, boolean anyHost, boolean isPublished) {
         PriceFeedServer feed = new PriceFeedServer(
-                new FeedConfig(Layout.OLD, SECOND, SECOND, 0, FeedConfig.Cycle.EITHER, 0, 0, Optional.empty(), anyHost),
+                new FeedConfig(
+                        Layout.OLD, SECOND, SECOND, 0, FeedConfig.Cycle.EITHER, 0, 0, Optional.empty(), anyHost, false),
                 context);
 
         feed.onMessage(Address.of(from, 1234), new Subscribe(Address.of(to, 4711)));
@@ -172,6 +173,44 @@ class PriceFeedServerTest {
             }
         }
         throw new AssertionError("no quote of " + from + " and " + to + " in " + published);
+    }
+
+    @Test
+    void repeatsItsScriptForEachSubscriberThatAsks() {
+        Optional<QuoteScript> script = Optional.of(QuoteScript.parse("0,EUR,USD,1.1\n1,GBP,USD,1.25\n"));
+        PriceFeedServer feed = new PriceFeedServer(
+                new FeedConfig(
+                        Layout.OLD,
+                        SECOND,
+                        Duration.ofMinutes(1),
+                        0,
+                        FeedConfig.Cycle.EITHER,
+                        0,
+                        0,
+                        script,
+                        false,
+                        true),
+                context);
+
+        feed.onMessage(ASKER, new Subscribe(THERE));
+        context.passTime(Duration.ofMillis(400));
+        feed.onMessage(ASKER, new Subscribe(THERE)); // a renewal, which must not rewind the script
+        feed.onMessage(ASKER, new Subscribe(ASKER));
+        feed.onTimer(context.runOut(Timer.PUBLICATION));
+        feed.onTimer(context.runOut(Timer.PUBLICATION));
+        feed.onMessage(ASKER, new Subscribe(THERE));
+
+        assertEquals(
+                List.of(
+                        List.of(THERE, quote(0, "EUR", "USD", 1.1)),
+                        List.of(ASKER, quote(400_000, "EUR", "USD", 1.1)),
+                        List.of(THERE, quote(1_000_000, "GBP", "USD", 1.25)),
+                        List.of(ASKER, quote(1_400_000, "GBP", "USD", 1.25)),
+                        List.of(THERE, quote(1_400_000, "EUR", "USD", 1.1))),
+                context.take(Sent.class).stream()
+                        .map(sent -> List.of(
+                                sent.to(), ((Quotes) sent.message()).quotes().get(0)))
+                        .toList());
     }
 
     @Test

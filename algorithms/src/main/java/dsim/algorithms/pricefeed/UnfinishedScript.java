@@ -1,0 +1,52 @@
+package dsim.algorithms.pricefeed;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.pricefeed.FeedObservation.Published;
+import dsim.algorithms.pricefeed.FeedObservation.ScriptFinished;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.trace.TraceEvent;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Says so if a run ends before the feed's script does, because the remaining quotes were then never searched. */
+final class UnfinishedScript implements ReportObserver {
+
+    private final Deployment<FeedConfig> run;
+    private final Set<Address> begun = new HashSet<>();
+    private final Set<Address> finished = new HashSet<>();
+
+    UnfinishedScript(Deployment<FeedConfig> run) {
+        this.run = run;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.subject() instanceof Published) {
+            begun.add(event.node());
+        } else if (event.subject() instanceof ScriptFinished) {
+            finished.add(event.node());
+        }
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        return run.groups().stream()
+                .filter(group -> group.nodes().stream().anyMatch(Sets.difference(begun, finished)::contains))
+                .flatMap(group -> group.config().script().stream())
+                .map(script -> Answer.of("The feed has published only a part of its script, which takes "
+                        + length(script) + ". Let the run last longer."))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private static String length(QuoteScript script) {
+        return Numbers.seconds((script.rows().reverse().get(0).arrivesMicros()
+                        - script.rows().get(0).arrivesMicros())
+                / 1e6);
+    }
+}
