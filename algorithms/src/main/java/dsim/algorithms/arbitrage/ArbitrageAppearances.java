@@ -123,7 +123,8 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         latest.ifPresent(cycle -> {
             route.add(route.get(0));
             Appearance path = Appearance.of(profit(cycle) + (finder.isPresent() ? "" : ", over"))
-                    .path(Lists.transform(route, ArbitrageAppearances::mark));
+                    .path(Lists.transform(route, ArbitrageAppearances::mark))
+                    .pathLabels(Lists.transform(cycle.steps(), step -> "× " + ArbitrageNarration.digits(step.rate())));
             ring.put(CYCLE, finder.isPresent() ? path.group(PROFITABLE) : path);
         });
         return ring;

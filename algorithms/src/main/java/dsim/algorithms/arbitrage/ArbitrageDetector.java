@@ -7,6 +7,7 @@ import dsim.actor.Context;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
+import dsim.algorithms.arbitrage.ArbitrageObservation.FeedAhead;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -68,7 +70,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     public ArbitrageDetector(ArbitrageConfig config, Context<FeedMessage, Timer> context) {
         this.config = config;
         this.context = context;
-        this.board = new QuoteBoard(config.rules());
+        this.board = new QuoteBoard(config.rules(), config.search());
     }
 
     @Override
@@ -120,7 +122,20 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
                 outcomes.getOrDefault(Outcome.OUT_OF_ORDER, 0),
                 message.malformed(),
                 outcomes.getOrDefault(Outcome.TOO_MANY_CURRENCIES, 0)));
+        config.warnAhead().ifPresent(limit -> compareClocks(message, now, limit));
         update(now);
+    }
+
+    /** Judges by the median timestamp, because a single wrong timestamp says nothing about the feed's clock. */
+    private void compareClocks(Quotes message, long now, Duration limit) {
+        List<Long> stamps =
+                message.quotes().stream().map(Quote::micros).sorted().toList();
+        if (!stamps.isEmpty()) {
+            Duration ahead = Duration.of(stamps.get((stamps.size() - 1) / 2) - now, ChronoUnit.MICROS);
+            if (ahead.compareTo(limit) > 0) {
+                context.emit(new FeedAhead(ahead.toMillis()));
+            }
+        }
     }
 
     private void followFeed(Quotes message) {
@@ -149,7 +164,12 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
 
     private void update(long now) {
         boolean wasReached = board.isLimitReached();
-        for (Update update : board.update(now)) {
+        boolean hadWork = board.firstWork().isPresent();
+        ImmutableList<Update> updates = board.update(now);
+        if (!hadWork) {
+            board.firstWork().ifPresent(context::emit);
+        }
+        for (Update update : updates) {
             report(update.change(), update.cycle());
         }
         if (board.isLimitReached() && !wasReached) {

@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Sentences;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.ArbitrageObservation.FeedAhead;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
@@ -17,9 +18,11 @@ import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -50,12 +53,22 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
                     LimitReached.class,
                     (node, limit) -> node + " tracks " + limit.followed()
                             + " cycles, the maximum; others are reported when one of these ends")
+            .on(
+                    BellmanFordWork.class,
+                    (node, work) ->
+                            node + " can still relax " + work.relaxable().route() + " after "
+                                    + Numbers.counted(work.vertexCount() - 1, "round") + " of Bellman–Ford")
             .on(FeedSilent.class, (node, silent) -> node + " has received no quotes for " + seconds(silent.since()))
             .on(
                     FeedResumed.class,
                     (node, resumed) -> node + " receives quotes again after " + seconds(resumed.after()));
 
     private final Map<Address, Integer> expiredInARow = new HashMap<>();
+    private final Set<Address> behindFeed = new HashSet<>();
+
+    /** If quotes have been in time before, then expired quotes come from a delay, and not from the clocks. */
+    private final Set<Address> hadFreshQuotes = new HashSet<>();
+
     private final Multiset<String> finds = HashMultiset.create();
 
     @Override
@@ -66,13 +79,19 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             return Optional.of(find + (times == 1 ? "" : " again (" + times + " times)") + ", factor "
                     + digits(found.cycle().factor()) + " (+"
                     + Numbers.significant(100 * found.cycle().profit(), DIGITS) + "\u00a0%)");
+        } else if (event.subject() instanceof FeedAhead ahead && behindFeed.add(event.node())) {
+            return Optional.of(
+                    event.node().host() + " receives timestamps that are " + ClockWarning.amount(ahead.millis())
+                            + " ahead of its clock, so cycles may be false (see --clock feed)");
         } else if (event.subject() instanceof QuotesReceived received) {
             if (received.inForce() > 0) {
                 expiredInARow.remove(event.node());
+                hadFreshQuotes.add(event.node());
             } else if (received.stale() > 0 && expiredInARow.merge(event.node(), 1, Integer::sum) == EXPIRED_IN_A_ROW) {
-                return Optional.of(
-                        event.node().host()
-                                + " receives only expired quotes: its clock may be ahead of the feed's (see the parameter clock)");
+                return Optional.of(event.node().host() + " receives only expired quotes"
+                        + (hadFreshQuotes.contains(event.node())
+                                ? ""
+                                : ": its clock may be ahead of the feed's (see the parameter clock)"));
             }
         }
         return SENTENCES.apply(event);
@@ -93,7 +112,7 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
         return lines.build();
     }
 
-    private static String digits(BigDecimal number) {
+    static String digits(BigDecimal number) {
         return Numbers.significant(number.doubleValue(), DIGITS);
     }
 

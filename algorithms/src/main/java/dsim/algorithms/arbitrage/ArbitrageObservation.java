@@ -63,4 +63,7 @@ public sealed interface ArbitrageObservation extends Observation {
      * @param after the duration of the silence
      */
     record FeedResumed(Duration after) implements ArbitrageObservation {}
+
+    /** The timestamps of a datagram lie this far in the future, by the detector's clock. */
+    record FeedAhead(long millis) implements ArbitrageObservation {}
 }

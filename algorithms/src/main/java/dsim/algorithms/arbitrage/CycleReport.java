@@ -11,24 +11,44 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Column;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
+import dsim.document.Value;
 import dsim.trace.TraceEvent;
-import java.util.IntSummaryStatistics;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Reports the profitable cycles that the detectors of a run have found. Detectors receive the same quotes, so their counts are compared and not added. */
+/**
+ * The answer of the arbitrage lab, simulated or live: the cycles that were found, and one of them exchange by exchange. Detectors receive
+ * the same quotes, so their counts are compared and not added.
+ */
 final class CycleReport implements ReportObserver {
 
     private static final int DETECTORS_MAX = 4;
+    private static final int ROUTES_MAX = 4;
+
+    /** A sequence of currencies, how often it has become profitable, and its cycle at the most profitable prices. */
+    private record Route(long firstNanos, int times, Cycle peak) {
+
+        Route and(Route later) {
+            return new Route(firstNanos, times + later.times, later.peak.profit() > peak.profit() ? later.peak : peak);
+        }
+    }
 
     private final Deployment<ArbitrageConfig> run;
     private final Multiset<Address> found = HashMultiset.create();
     private final Multiset<Address> used = HashMultiset.create();
     private final Multiset<Address> tooOld = HashMultiset.create();
-    private final IntSummaryStatistics steps = new IntSummaryStatistics();
-    private Optional<Cycle> best = Optional.empty();
+    private final Map<String, Route> routes = new LinkedHashMap<>();
+    private final ClockWarning clock = new ClockWarning();
+    private Optional<BellmanFordWork> work = Optional.empty();
 
     CycleReport(Deployment<ArbitrageConfig> run) {
         this.run = run;
@@ -36,33 +56,98 @@ final class CycleReport implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {
+        clock.on(event);
         if (event.subject() instanceof CycleFound report) {
             found.add(event.node());
-            steps.accept(report.cycle().steps().size());
-            offer(report.cycle());
+            routes.merge(report.cycle().route(), new Route(event.timeNanos(), 1, report.cycle()), Route::and);
         } else if (event.subject() instanceof CycleRepriced report) {
-            offer(report.cycle());
+            routes.merge(report.cycle().route(), new Route(event.timeNanos(), 0, report.cycle()), Route::and);
+        } else if (event.subject() instanceof BellmanFordWork first && work.isEmpty()) {
+            work = Optional.of(first);
         } else if (event.subject() instanceof QuotesReceived quotes) {
             used.add(event.node(), quotes.inForce());
             tooOld.add(event.node(), quotes.stale() + quotes.outOfOrder());
         }
     }
 
-    private void offer(Cycle cycle) {
-        if (best.isEmpty() || cycle.profit() > best.get().profit()) {
-            best = Optional.of(cycle);
-        }
-    }
-
     @Override
     public ImmutableList<Section> sections() {
-        ImmutableList<Address> detectors = run.nodes();
-        if (detectors.size() == 1) {
-            return ImmutableList.of(Answer.of(counts(detectors.get(0)), best()));
+        List<Route> ranked = routes.values().stream()
+                .sorted(Comparator.comparingDouble(route -> -route.peak().profit()))
+                .toList();
+        Table gains = gains(ranked);
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        if (run.nodes().size() == 1) {
+            Answer counts = Answer.of(counts(run.nodes().get(0)));
+            sections.add(ranked.size() > 1 && ranked.size() <= ROUTES_MAX ? counts.showing(gains) : counts);
+        } else {
+            boolean isSample = run.nodes().size() > DETECTORS_MAX;
+            String title = isSample ? "The first detector of each group" : "Detectors";
+            sections.add(
+                    detectors(title),
+                    Answer.of(ranked.isEmpty() ? "No detector finds a profitable cycle." : "")
+                            .showing(detectors(isSample ? title : "")));
         }
-        Table table = Table.of(
+        if (!ranked.isEmpty()) {
+            Cycle cycle = ranked.get(0).peak();
+            Table trades = trades(cycle);
+            sections.add(trades, Answer.of(gain(cycle)).showing(trades));
+        }
+        work.ifPresent(first -> sections.addAll(first.sections()));
+        if (ranked.size() > 1) {
+            sections.add(gains);
+        }
+        clock.text().ifPresent(warning -> sections.add(Answer.of(warning + ".")));
+        return sections.build();
+    }
+
+    private static Table gains(List<Route> ranked) {
+        return Table.of("", "Cycles found", ranked)
+                .with(Column.numbers("", "first found", "s"), route -> new Value.Time(route.firstNanos()))
+                .words("", "cycle", route -> route.peak().route())
+                .numbers("", "times", Route::times)
+                .with(Column.numbers("", "best gain", "%"), route -> percent(route.peak()))
+                .build();
+    }
+
+    private static Table trades(Cycle cycle) {
+        Table.Builder table = Table.titled(
+                "exchanges",
+                "One opportunity, exchange by exchange",
+                Column.numbers("sold", "sell", ""),
+                Column.words("from", "from"),
+                Column.numbers("rate", "at the rate", ""),
+                Column.numbers("bought", "get", ""),
+                Column.words("to", "to"),
+                Column.words("", "quote"));
+        BigDecimal amount = BigDecimal.valueOf(100);
+        for (Step step : cycle.steps()) {
+            BigDecimal bought = step.exchange(amount);
+            table.row(
+                    rounded(amount),
+                    step.from(),
+                    rounded(step.rate()),
+                    rounded(bought),
+                    step.to(),
+                    step.quote().market() + " " + ArbitrageNarration.digits(step.price())
+                            + (step.isInverse() ? ", inverted" : ""));
+            amount = bought;
+        }
+        return table.build();
+    }
+
+    private static Value rounded(BigDecimal number) {
+        return Value.of(
+                number.doubleValue(),
+                Math.max(
+                        0, number.round(new MathContext(6)).stripTrailingZeros().scale()));
+    }
+
+    private Table detectors(String title) {
+        ImmutableList<Address> detectors = run.nodes();
+        return Table.of(
                         "",
-                        detectors.size() > DETECTORS_MAX ? "The first detector of each group" : "Detectors",
+                        title,
                         detectors.size() > DETECTORS_MAX
                                 ? Lists.transform(
                                         run.groups(), group -> group.nodes().get(0))
@@ -70,27 +155,26 @@ final class CycleReport implements ReportObserver {
                 .words("", "detector", Address::host)
                 .numbers("", "quotes used", used::count)
                 .numbers("", "too old", tooOld::count)
-                .numbers("", "profitable cycles", found::count)
+                .numbers("", "opportunities", found::count)
                 .build();
-        return ImmutableList.of(
-                table,
-                Answer.of(best.isEmpty() ? "No detector finds a profitable cycle." : best())
-                        .showing(table));
     }
 
     private String counts(Address detector) {
-        return "The search finds "
-                + (found.isEmpty() ? "no profitable cycle" : Numbers.counted(found.size(), "profitable cycle")) + " in "
+        return (work.isPresent() ? "Bellman–Ford finds " : "The search finds ")
+                + (found.isEmpty() ? "no profitable cycle" : Numbers.counted(routes.size(), "profitable cycle"))
+                + (found.size() > routes.size() ? " (" + Numbers.grouped(found.size()) + " times in all)" : "") + " in "
                 + Numbers.counted(used.count(detector), "quote")
                 + (tooOld.isEmpty() ? "." : ", and drops " + Numbers.grouped(tooOld.size()) + " more as too old.");
     }
 
-    private String best() {
-        String lengths =
-                steps.getMin() == steps.getMax() ? "" + steps.getMin() : steps.getMin() + " to " + steps.getMax();
-        return best.map(cycle -> "The best cycle is " + cycle.route() + ", which gains "
-                        + Numbers.significant(100 * cycle.profit(), 6) + "\u00a0%."
-                        + (found.size() > 1 ? " The cycles have " + lengths + " steps." : ""))
-                .orElse("");
+    private String gain(Cycle cycle) {
+        return routes.size() == 1
+                ? "The cycle " + cycle.route() + " gains " + percent(cycle)
+                        + "\u00a0%. The search has not compared it with all other cycles."
+                : "Of the cycles found, " + cycle.route() + " gains the most: " + percent(cycle) + "\u00a0%.";
+    }
+
+    private static String percent(Cycle cycle) {
+        return Numbers.significant(100 * cycle.profit(), 6);
     }
 }

@@ -1,12 +1,10 @@
 package dsim.algorithms.arbitrage;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Multimaps;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
-import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
@@ -14,7 +12,6 @@ import dsim.algorithms.pricefeed.Currency;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
-import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -42,12 +39,10 @@ final class LiveDetector implements LiveObserver {
         final long atNanos;
         final Cycle cycle;
         Optional<CycleEnded> end = Optional.empty();
-        private double bestProfit;
 
         private Opportunity(long atNanos, Cycle cycle) {
             this.atNanos = atNanos;
             this.cycle = cycle;
-            this.bestProfit = cycle.profit();
         }
     }
 
@@ -57,6 +52,7 @@ final class LiveDetector implements LiveObserver {
     private final Map<ImmutableList<Currency>, Opportunity> open = new LinkedHashMap<>();
     private final LongSummaryStatistics reactionNanos = new LongSummaryStatistics();
     private final QuoteCount quotes = new QuoteCount();
+    private final ClockWarning clock = new ClockWarning();
     private long eventAtNanos;
     private boolean hasQuotes;
     private boolean hasHeard;
@@ -71,6 +67,7 @@ final class LiveDetector implements LiveObserver {
     @Override
     public void on(TraceEvent event) {
         quotes.on(event);
+        clock.on(event);
         hasHeard |= event.kind() == TraceEvent.Kind.DELIVER || event.reason().equals(DropReason.MALFORMED.toString());
         if (event.kind() == TraceEvent.Kind.DELIVER
                 || event.kind() == TraceEvent.Kind.TIMER
@@ -83,10 +80,7 @@ final class LiveDetector implements LiveObserver {
             Opportunity opportunity = new Opportunity(event.timeNanos(), found.cycle());
             opportunities.add(opportunity);
             open.put(found.cycle().currencies(), opportunity);
-        } else if (event.subject() instanceof CycleRepriced repriced) {
-            Optional.ofNullable(open.get(repriced.cycle().currencies()))
-                    .ifPresent(each -> each.bestProfit =
-                            Math.max(each.bestProfit, repriced.cycle().profit()));
+
         } else if (event.subject() instanceof CycleEnded ended) {
             Optional.ofNullable(open.remove(ended.cycle().currencies()))
                     .ifPresent(opportunity -> opportunity.end = Optional.of(ended));
@@ -171,32 +165,8 @@ final class LiveDetector implements LiveObserver {
                         reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
                 found.build(),
                 steps.build(),
-                Answer.of().showing(gains(), Facts.of("", "", warning())),
+                Answer.of().showing(Facts.of("", "", warning())),
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
-    }
-
-    /** For the short form: one line for each cycle, however often it has become profitable. */
-    private Table gains() {
-        return Table.of(
-                        "",
-                        "Opportunities",
-                        Multimaps.asMap(Multimaps.index(opportunities, each -> each.cycle.route()))
-                                .entrySet())
-                .with(
-                        Column.numbers("", "first found", "s"),
-                        route -> new Value.Time(route.getValue().get(0).atNanos))
-                .words("", "cycle", Map.Entry::getKey)
-                .numbers("", "times", route -> route.getValue().size())
-                .with(
-                        Column.numbers("", "best gain", "%"),
-                        route -> Numbers.significant(
-                                100
-                                        * route.getValue().stream()
-                                                .mapToDouble(each -> each.bestProfit)
-                                                .max()
-                                                .orElseThrow(),
-                                6))
-                .build();
     }
 
     private Facts.Fact warning() {
@@ -206,7 +176,7 @@ final class LiveDetector implements LiveObserver {
                         "warning",
                         "every quote had expired when it arrived, so nothing was searched. If the clocks of the feed"
                                 + " and of this machine differ, use --clock feed")
-                : new Facts.Fact("warning", "", Value.NONE);
+                : new Facts.Fact("warning", "", clock.text());
     }
 
     /** The time from the arrival of a datagram to the report. */

@@ -1,6 +1,6 @@
 scenario: arbitrage-feed-restarts
 format: 1
-question: A feed drops subscribers after 19 s, and crashes once. Do its subscribers recover?
+question: A feed drops subscribers after 19 s, and crashes once. Do they recover?
 expected: >
   The detector that renews its subscription in time misses nothing while the feed is up. The other one subscribes again after
   3 s of silence and receives quotes at once. After the crash both receive quotes again within 3 s of the restart.

@@ -4,8 +4,7 @@ question: The feed quotes a sixth currency against two others only. Does a detec
 expected: >
   Yes: the search starts from the quotes that changed, not from the dollar, and has no limit of steps. Quotes of several
   publications are in effect together, so there are more profitable cycles than planted ones; each contains a planted quote.
-  An opportunity is missed if one of its quotes is excluded because of an earlier cycle: 1 to 3 of some 360 in one run of ten,
-  measured over 600 seeds.
+  An opportunity is missed if one of its quotes is excluded because of an earlier cycle, which is rare.
 
 seed: 9
 stop: {at: 300s}

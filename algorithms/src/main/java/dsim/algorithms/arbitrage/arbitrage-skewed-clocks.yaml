@@ -4,7 +4,7 @@ question: Three detectors receive the same quotes. The clocks of two are two sec
 expected: >
   One finds nothing: every quote seems 2 s old, and the maximum age is 1.5 s. The other one determines ages by the newest
   timestamp of the feed (clock: feed) and finds nearly as much as the detector with the correct clock. So recall is slightly
-  below two thirds; 64 % was the least of 200 seeds.
+  below two thirds.
 
 seed: 3
 stop: {at: 120500ms}     # the last publication has arrived

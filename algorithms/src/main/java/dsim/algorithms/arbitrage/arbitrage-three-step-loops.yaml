@@ -1,10 +1,10 @@
 scenario: arbitrage-three-step-loops
 format: 1
-question: Datagrams are lost, duplicated and reordered. Does a detector find every planted triangle, and nothing else?
+question: On an unreliable network, are all planted triangles found, and nothing else?
 expected: >
   Every opportunity that arrives is found at once, because its three quotes are in one datagram. So recall is the share of
-  datagrams that arrive, 95 %, and precision is 100 %. In one run of 300 an opportunity was missed, because one of its quotes
-  was excluded because of an earlier cycle.
+  datagrams that arrive, 95 %, and precision is 100 %. There is one limit: while an earlier cycle lasts, the detector
+  ignores the quote that it blames for that cycle, and misses an opportunity that needs this quote.
 
 seed: 7
 stop: {at: 300s}
@@ -18,7 +18,7 @@ nodes:
 expect:
   - {always: loops-pay}
   - {eventually: feed-heard, within: 10s, as-written: true}
-  - {at: end, metric: arbitrage.missed, max: 2, as-written: true, says: "Planted cycles that arrive but are missed: {value}."}
+  - {at: end, metric: arbitrage.missed, max: 2, as-written: true}
   - {at: end, metric: arbitrage.precision, min: 100%, says: "Every reported cycle contains a planted quote."}
   - {at: end, metric: arbitrage.recall, min: 85%, as-written: true, says: "The detectors find {value} of the planted cycles."}
   - {at: end, metric: arbitrage.delay, max: 400ms, as-written: true}

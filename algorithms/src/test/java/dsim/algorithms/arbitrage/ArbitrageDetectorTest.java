@@ -41,7 +41,15 @@ class ArbitrageDetectorTest {
 
     private ArbitrageDetector detector(Clock clock) {
         return new ArbitrageDetector(
-                new ArbitrageConfig(Optional.of(FEED), Optional.empty(), RENEW, SILENCE, QuoteBoardTest.RULES, clock),
+                new ArbitrageConfig(
+                        Optional.of(FEED),
+                        Optional.empty(),
+                        RENEW,
+                        SILENCE,
+                        QuoteBoardTest.RULES,
+                        clock,
+                        ArbitrageConfig.Search.INCREMENTAL,
+                        Optional.empty()),
                 context);
     }
 

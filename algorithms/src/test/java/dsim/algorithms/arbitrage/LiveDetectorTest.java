@@ -34,7 +34,9 @@ class LiveDetectorTest {
                         Duration.ofMinutes(9),
                         Duration.ofSeconds(3),
                         QuoteBoardTest.RULES,
-                        ArbitrageConfig.Clock.OWN),
+                        ArbitrageConfig.Clock.OWN,
+                        ArbitrageConfig.Search.INCREMENTAL,
+                        Optional.empty()),
                 "",
                 () -> 0));
         Cycle cycle = new Cycle(ImmutableList.of(step("USD", "EUR", 0.5), step("EUR", "USD", 2.5)));

@@ -55,11 +55,34 @@ class QuoteBoardOracleTest {
         assertEquals(found, found(new QuoteBoard(rules), rng.shuffled(table)), "the order of the quotes says nothing");
     }
 
-    @SeededTest(seeds = 60)
+    @SeededTest(seeds = 300)
+    void findsAProfitableCycleByBellmanFordIfThereIsOne(Seed seed) {
+        Rng rng = new Rng(StreamKey.of(seed, "table"));
+        double tolerance = rng.pick(List.of(1e-12, 1e-12, 0.03));
+        QuoteRules rules =
+                new QuoteRules(QuoteBoardTest.RULES.maxAge(), tolerance, rng.pick(List.of(Inverse.values())));
+        List<Quote> table = table(rng);
+        QuoteBoard board = new QuoteBoard(rules, ArbitrageConfig.Search.BELLMAN_FORD);
+
+        List<Cycle> found = found(board, table);
+
+        List<Cycle> all = loopsThatPay(table, rules.inverse(), StrictMath.expm1(tolerance));
+        assertTrue(all.containsAll(found), () -> found + " are not all among " + all);
+        assertEquals(all.isEmpty(), found.isEmpty());
+        assertEquals(found(new QuoteBoard(rules), table).isEmpty(), found.isEmpty());
+        if (tolerance < 0.01) {
+            assertEquals(
+                    found.stream().findFirst(),
+                    board.firstWork().map(BellmanFordWork::cycle),
+                    "found without the other search");
+        }
+    }
+
+    @SeededTest(seeds = 120)
     void matchesTheOracleForAStreamOfQuotes(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "stream"));
         QuoteRules rules = new QuoteRules(QuoteBoardTest.RULES.maxAge(), 1e-9, rng.pick(List.of(Inverse.values())));
-        QuoteBoard board = new QuoteBoard(rules);
+        QuoteBoard board = new QuoteBoard(rules, rng.pick(List.of(ArbitrageConfig.Search.values())));
         Map<Pair, Quote> inForce = new LinkedHashMap<>();
         Map<ImmutableList<Currency>, Cycle> open = new LinkedHashMap<>();
         double[] values = values(rng);

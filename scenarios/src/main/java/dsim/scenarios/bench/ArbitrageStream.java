@@ -1,5 +1,6 @@
 package dsim.scenarios.bench;
 
+import dsim.algorithms.arbitrage.ArbitrageConfig.Search;
 import dsim.algorithms.arbitrage.QuoteBoard;
 import dsim.algorithms.arbitrage.QuoteRules;
 import dsim.algorithms.pricefeed.Currency;
@@ -26,7 +27,7 @@ final class ArbitrageStream implements Workload.Execution {
     /** The number of datagrams between two reads of the clock, which is coarse. */
     private static final int DATAGRAMS = 5000;
 
-    private static final int DATAGRAMS_OF_BASELINE = 20;
+    private static final int DATAGRAMS_MIN = 20;
     private static final int PAIRS = 25;
     private static final double OFF_SHARE = 0.001;
     private static final double OFF = 1.01;
@@ -49,14 +50,23 @@ final class ArbitrageStream implements Workload.Execution {
     private final List<List<Quote>> datagrams = new ArrayList<>();
     private long nowMicros;
 
-    ArbitrageStream(Engine engine, int size) {
+    static ArbitrageStream incremental(Engine engine, int size) {
+        return new ArbitrageStream(engine, size, Search.INCREMENTAL);
+    }
+
+    static ArbitrageStream bellmanFord(Engine engine, int size) {
+        return new ArbitrageStream(engine, size, Search.BELLMAN_FORD);
+    }
+
+    private ArbitrageStream(Engine engine, int size, Search search) {
         this.values = new double[size];
         for (int i = 0; i < size; i++) {
             values[i] = 0.01 + 10 * rng.nextDouble();
         }
-        this.count =
-                engine == Engine.BASELINE ? Math.max(DATAGRAMS_OF_BASELINE, DATAGRAMS * 10 / (size * size)) : DATAGRAMS;
-        this.detector = engine == Engine.BASELINE ? baseline(size) : ours();
+        this.count = engine == Engine.BASELINE || search == Search.BELLMAN_FORD
+                ? Math.max(DATAGRAMS_MIN, DATAGRAMS * 10 / (size * size))
+                : DATAGRAMS;
+        this.detector = engine == Engine.BASELINE ? baseline(size) : ours(search);
         quoteAll(size);
     }
 
@@ -102,8 +112,8 @@ final class ArbitrageStream implements Workload.Execution {
         return 2L * PAIRS * count;
     }
 
-    private static Detector ours() {
-        QuoteBoard board = new QuoteBoard(RULES);
+    private static Detector ours(Search search) {
+        QuoteBoard board = new QuoteBoard(RULES, search);
         return (datagram, nowMicros) -> {
             for (Quote quote : datagram) {
                 board.put(quote, nowMicros);

@@ -49,7 +49,9 @@ public enum Workload {
     JAVA_HUNT("run", false, CommandCalls::javaHunt, 10),
 
     /** N currencies, 50 quotes per datagram, a search after each; the baseline is JGraphT's Bellman-Ford. */
-    ARBITRAGE("quote", false, ArbitrageStream::new, 5, 20, 150);
+    ARBITRAGE("quote", false, ArbitrageStream::incremental, 5, 20, 150),
+    /** Like {@link #ARBITRAGE}, but dsim also searches with Bellman–Ford. */
+    BELLMAN_FORD("quote", false, ArbitrageStream::bellmanFord, 5, 20, 150);
 
     /** A running workload. */
     interface Execution {
@@ -110,12 +112,12 @@ public enum Workload {
         return sizes;
     }
 
-    /** Whether the workload supports a size: {@link #ARBITRAGE} has 2 to 256 currencies, and {@link #PYTHON_RUN} needs 10 s. */
+    /** Whether the workload supports a size: a detector has 2 to 256 currencies, and {@link #PYTHON_RUN} needs 10 s. */
     public boolean isPossible(int size) {
         if (this == PYTHON_RUN) {
             return size >= 10;
         }
-        return this != ARBITRAGE || size >= 2 && size <= 256;
+        return this != ARBITRAGE && this != BELLMAN_FORD || size >= 2 && size <= 256;
     }
 
     /** Whether it consists of commands. Their baseline is another build of the program. */

@@ -118,7 +118,7 @@ class EvidenceTest {
 
         String out = dsim("live arbitrage --offline rates.csv --brief").out();
 
-        assertTrue(out.matches("(?s).*best gain[^\n]*\n[^\n]* 5\n.*") && out.contains("^GSPC"), out);
+        assertTrue(out.contains("gains 5 %") && out.contains("^GSPC"), out);
     }
 
     @Test

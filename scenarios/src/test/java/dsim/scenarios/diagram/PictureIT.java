@@ -336,6 +336,15 @@ class PictureIT {
                             .asString())
                     .toList();
             assertTrue(found.contains("=" + String.join(" → ", route) + " ×"), found + " " + route);
+            double factor = marks.findValue("pathLabels")
+                    .valueStream()
+                    .mapToDouble(rate -> Double.parseDouble(rate.asString().replace("× ", "")))
+                    .reduce(1, (a, b) -> a * b);
+            assertEquals(
+                    Double.parseDouble(found.replaceAll(".* × ([0-9.]+).*", "$1")),
+                    factor,
+                    2e-3,
+                    "the prices may have drifted since");
         }
     }
 
