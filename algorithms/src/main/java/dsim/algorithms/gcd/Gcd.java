@@ -110,7 +110,8 @@ public final class Gcd implements AlgorithmProvider {
                         MetricDefinition.Unit.COUNT,
                         "members that did not answer a client in time, by reason",
                         FailedGreetings::new)
-                .report("greetings", run -> new GreetingAnswer())
+                .report("greetings", GreetingAnswer::new)
+                .appearances(run -> new GreetingAppearances())
                 .transport(config -> GroupTransport.peer(config.format()))
                 .client()
                 .narrator(GcdNarration.SENTENCES)
@@ -145,6 +146,7 @@ public final class Gcd implements AlgorithmProvider {
                         : GroupTransport.peer(config.format()))
                 .deadlines(config ->
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))
+                .report("group", run -> new GroupAnswer())
                 .observedTheory(GcdTheory::of)
                 .narrator(GcdNarration::ofElections)
                 .appearances(run -> new GcdAppearances())
@@ -196,6 +198,11 @@ public final class Gcd implements AlgorithmProvider {
             all.put(node, id.suId() == 0 ? new ProcessId(id.days(), FIRST_SU_ID + position) : id);
         }
         return all.buildOrThrow();
+    }
+
+    /** Whether both numbers of an identity are the position of its node. */
+    static boolean isByPosition(ProcessId id) {
+        return id.suId() - FIRST_SU_ID == id.days();
     }
 
     /** A member may have to guess who has sent an announcement. Crashes can mislead it, and only a probe corrects the guess. */

@@ -58,7 +58,11 @@ final class GcdNarration {
                             node,
                             feigned.length().toMillis() / 1000.0))
             .on(GcdRefused.class, (node, refused) -> node + " is refused by the GCD: " + refused.answer())
-            .on(GcdUnreachable.class, (node, silent) -> node + " cannot reach the GCD: " + silent.why());
+            .on(
+                    GcdUnreachable.class,
+                    (node, silent) -> node
+                            + (silent.isAbsent() ? " cannot reach the GCD: " : " gets no list from the GCD: ")
+                            + silent.why());
 
     private GcdNarration() {}
     /** Observations and election messages of members of lab 2, without probes. */

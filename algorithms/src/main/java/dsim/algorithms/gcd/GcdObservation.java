@@ -7,6 +7,7 @@ import dsim.actor.Observation;
 import dsim.algorithms.election.ProcessId;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The events that the nodes of labs 1 and 2 report, apart from elections. */
 public sealed interface GcdObservation extends Observation {
@@ -28,7 +29,15 @@ public sealed interface GcdObservation extends Observation {
     record GcdRefused(String answer) implements GcdObservation {}
 
     /** The GCD has not answered a member or client. */
-    record GcdUnreachable(String why) implements GcdObservation {}
+    record GcdUnreachable(String why) implements GcdObservation {
+
+        /** Whether no connection could be opened. Otherwise, a program may well have taken the request. */
+        boolean isAbsent() {
+            return Stream.of(DisconnectReason.REFUSED, DisconnectReason.UNRESOLVED, DisconnectReason.TIMED_OUT)
+                    .map(GcdObservation::why)
+                    .anyMatch(why::equals);
+        }
+    }
 
     /** A client has received the list from the GCD (lab 1). */
     record ListReceived(ImmutableList<Address> members) implements GcdObservation {}

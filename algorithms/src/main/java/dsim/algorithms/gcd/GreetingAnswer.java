@@ -1,46 +1,125 @@
 package dsim.algorithms.gcd;
 
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Multiset;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.gcd.GcdObservation.Finished;
+import dsim.algorithms.gcd.GcdObservation.GcdRefused;
+import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
+import dsim.algorithms.gcd.GcdObservation.ListReceived;
+import dsim.algorithms.gcd.GcdObservation.MemberAnswered;
+import dsim.algorithms.gcd.GcdObservation.MemberUnreachable;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Column;
 import dsim.document.Numbers;
 import dsim.document.Section;
+import dsim.document.Table;
 import dsim.trace.TraceEvent;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 
-/** Says how long the first client of lab 1 that finishes has needed for its greetings. */
+/** The answer of lab 1, simulated or live: each member with its greeting, or the reason why none came. */
 final class GreetingAnswer implements ReportObserver {
 
-    private final Map<Address, Long> startedAtNanos = new HashMap<>();
-    private final Multiset<Address> answers = HashMultiset.create();
-    private final Multiset<Address> failures = HashMultiset.create();
-    private String sentence = "";
+    private record Reply(Address member, String text) {}
+
+    /** What a client has learned since it started. */
+    private static final class Client {
+        final String name;
+        final long startNanos;
+        final List<Reply> replies = new ArrayList<>();
+        final Set<Address> awaited = new LinkedHashSet<>();
+        Optional<String> withoutList = Optional.of("the run ends before an answer");
+        OptionalLong tookNanos = OptionalLong.empty();
+        int answers;
+
+        Client(String name, long startNanos) {
+            this.name = name;
+            this.startNanos = startNanos;
+        }
+
+        void on(TraceEvent event) {
+            if (event.subject() instanceof ListReceived list) {
+                withoutList = Optional.empty();
+                awaited.addAll(list.members());
+            } else if (event.subject() instanceof GcdUnreachable none) {
+                withoutList = Optional.of(none.why());
+            } else if (event.subject() instanceof GcdRefused refused) {
+                withoutList = Optional.of("it answers '" + refused.answer() + "'");
+            } else if (event.subject() instanceof MemberAnswered greeted) {
+                add(greeted.member(), greeted.answer());
+                answers++;
+            } else if (event.subject() instanceof MemberUnreachable silent) {
+                add(silent.member(), silent.why());
+            } else if (event.subject() instanceof Finished) {
+                tookNanos = OptionalLong.of(event.timeNanos() - startNanos);
+            }
+        }
+
+        private void add(Address member, String text) {
+            awaited.remove(member);
+            replies.add(new Reply(member, text));
+        }
+
+        Table members() {
+            List<Reply> all = new ArrayList<>(replies);
+            awaited.forEach(member -> all.add(new Reply(member, "no answer before the end of the run")));
+            return Table.of("members", "Members", all)
+                    .words("member", "member", reply -> reply.member().name())
+                    .with(Column.below("answer", "answer"), Reply::text)
+                    .build();
+        }
+    }
+
+    private final ImmutableSet<String> names;
+    private final Map<String, Client> clients = new LinkedHashMap<>();
+
+    GreetingAnswer(Deployment<?> run) {
+        this.names = ImmutableSet.copyOf(Lists.transform(run.nodes(), Address::host));
+    }
 
     @Override
     public void on(TraceEvent event) {
-        Address node = event.node();
-        if (event.kind() == TraceEvent.Kind.START) {
-            startedAtNanos.put(node, event.timeNanos());
-            answers.setCount(node, 0);
-            failures.setCount(node, 0);
-        } else if (event.subject() instanceof GcdObservation.MemberAnswered) {
-            answers.add(node);
-        } else if (event.subject() instanceof GcdObservation.MemberUnreachable) {
-            failures.add(node);
-        } else if (event.subject() instanceof GcdObservation.Finished && sentence.isEmpty()) {
-            sentence = node.host() + " finishes "
-                    + Numbers.seconds((event.timeNanos() - startedAtNanos.getOrDefault(node, 0L)) / 1e9)
-                    + " after its start, with answers from " + answers.count(node) + " of "
-                    + Numbers.counted(answers.count(node) + failures.count(node), "member") + ".";
+        String node = event.node().host();
+        if (event.kind() == TraceEvent.Kind.START && names.contains(node)) {
+            clients.put(node, new Client(node, event.timeNanos()));
+        } else if (clients.containsKey(node)) {
+            clients.get(node).on(event);
         }
     }
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(Answer.of(sentence));
+        return clients.values().stream().findFirst().map(this::sections).orElse(ImmutableList.of());
+    }
+
+    private ImmutableList<Section> sections(Client first) {
+        Table members = first.members();
+        String who = clients.size() == 1 ? "the client" : first.name;
+        String result = first.withoutList
+                .map(why -> "The GCD gives " + who + " no list: " + why + ".")
+                .orElse("The GCD lists " + Numbers.counted(members.rows().size(), "member") + ", and " + who + " gets "
+                        + Numbers.counted(first.answers, "answer") + ".");
+        String time = first.tookNanos.isPresent()
+                ? "The client finishes " + Numbers.seconds(first.tookNanos.getAsLong() / 1e9) + " after its start."
+                : "";
+        String all = clients.size() == 1
+                ? ""
+                : "Together, the " + Numbers.counted(clients.size(), "client") + " get "
+                        + Numbers.counted(
+                                clients.values().stream()
+                                        .mapToLong(client -> client.answers)
+                                        .sum(),
+                                "answer") + ".";
+        return ImmutableList.of(members, Answer.of(result, time, all).showing(members));
     }
 }

@@ -8,6 +8,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Collects the members that the received messages of a run list. */
@@ -43,5 +44,13 @@ final class ListedMembers implements TraceSink {
 
     boolean has(Predicate<ProcessId> test) {
         return members.keySet().stream().anyMatch(test);
+    }
+
+    ImmutableSet<ProcessId> identities() {
+        return ImmutableSet.copyOf(members.keySet());
+    }
+
+    Optional<Address> addressOf(ProcessId id) {
+        return Optional.ofNullable(members.get(id));
     }
 }

@@ -48,6 +48,7 @@ final class LiveBully implements AdvisingObserver {
     private final boolean hasBirthday;
     private final ListedMembers members = new ListedMembers();
     private final OrderConflicts conflicts = new OrderConflicts();
+    private final GroupAnswer group = new GroupAnswer();
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
 
@@ -156,6 +157,7 @@ final class LiveBully implements AdvisingObserver {
     public void on(TraceEvent event) {
         members.on(event);
         conflicts.on(event);
+        group.on(event);
         String node = event.node().host();
         String type = GroupMessage.COUNTED.get(event.subject().getClass());
         if (type != null && event.kind() == TraceEvent.Kind.SEND) {
@@ -177,7 +179,7 @@ final class LiveBully implements AdvisingObserver {
             failure = Optional.of(LiveClient.refusal(gcd, refused, isReplyForeign));
             isDone = true;
         } else if (failure.isPresent() && event.subject() instanceof GcdUnreachable none) {
-            failure = Optional.of("no GCD at " + gcd + ": " + none.why());
+            failure = Optional.of(LiveClient.noAnswer(gcd, none));
             isDone = event.timeNanos() >= GCD_WITHIN.toNanos();
         }
     }
@@ -193,6 +195,12 @@ final class LiveBully implements AdvisingObserver {
     @Override
     public Optional<Peers> peers() {
         return Optional.of(new Peers(members.addresses(), Optional.of(config.coordinatorWithin())));
+    }
+
+    /** A member without a leader waits for an announcement, whereas nobody has to call a winner. */
+    @Override
+    public boolean needsCaller() {
+        return leaders.containsValue(NONE);
     }
 
     @Override
@@ -223,7 +231,7 @@ final class LiveBully implements AdvisingObserver {
                 .build();
         String cost = "This run has sent " + Numbers.counted(sent.size(), "election message") + " and received "
                 + Numbers.grouped(received.size()) + ".";
-        return ImmutableList.of(ofMembers, messages, Answer.of(cost, outcome()).showing(messages));
+        return ImmutableList.of(ofMembers, messages, Answer.of(outcome()), group.answer(), Answer.of(cost));
     }
 
     private String outcome() {

@@ -1,23 +1,15 @@
 package dsim.algorithms.gcd;
 
-import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.Param;
 import dsim.algorithms.gcd.GcdObservation.Finished;
 import dsim.algorithms.gcd.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
-import dsim.algorithms.gcd.GcdObservation.MemberAnswered;
-import dsim.algorithms.gcd.GcdObservation.MemberUnreachable;
-import dsim.document.Answer;
-import dsim.document.Column;
-import dsim.document.Numbers;
-import dsim.document.Section;
-import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
-/** Reports the answers that {@code live gcd} gets. */
+/** Ends {@code live gcd}, and explains why it got no list. {@link GreetingAnswer} reports the greetings. */
 final class LiveClient implements LiveObserver {
 
     record Options(
@@ -30,10 +22,9 @@ final class LiveClient implements LiveObserver {
     }
 
     private final Address gcd;
-    private final Table.Builder members =
-            Table.titled("members", "Members", Column.words("member", "member"), Column.below("answer", "answer"));
+
     private Optional<String> failure;
-    private int answered;
+
     private boolean isReplyForeign;
     private boolean isDone;
 
@@ -46,13 +37,9 @@ final class LiveClient implements LiveObserver {
     public void on(TraceEvent event) {
         if (event.subject() instanceof GcdObservation.ListReceived) {
             failure = Optional.empty();
-        } else if (event.subject() instanceof MemberAnswered greeted) {
-            members.row(greeted.member(), greeted.answer());
-            answered++;
-        } else if (event.subject() instanceof MemberUnreachable silent) {
-            members.row(silent.member(), silent.why());
+
         } else if (event.subject() instanceof GcdUnreachable none) {
-            failure = Optional.of("no GCD at " + gcd + ": " + none.why());
+            failure = Optional.of(noAnswer(gcd, none));
         } else if (event.subject() instanceof GroupMessage.Reply reply) {
             isReplyForeign = reply.foreignBytes().isPresent();
         } else if (event.subject() instanceof GcdRefused refused) {
@@ -60,6 +47,10 @@ final class LiveClient implements LiveObserver {
         } else if (event.subject() instanceof Finished) {
             isDone = true;
         }
+    }
+
+    static String noAnswer(Address gcd, GcdUnreachable none) {
+        return (none.isAbsent() ? "no GCD at " : "no list from the GCD at ") + gcd + ": " + none.why();
     }
 
     static String noList(Address gcd) {
@@ -96,14 +87,5 @@ final class LiveClient implements LiveObserver {
     @Override
     public Optional<String> failure() {
         return failure;
-    }
-
-    @Override
-    public ImmutableList<Section> sections() {
-        Table table = members.build();
-        return ImmutableList.of(
-                table,
-                Answer.of("The GCD lists " + Numbers.counted(table.rows().size(), "member") + ", and the client gets "
-                        + Numbers.counted(answered, "answer") + "."));
     }
 }

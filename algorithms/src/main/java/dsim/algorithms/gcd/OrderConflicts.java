@@ -1,7 +1,9 @@
 package dsim.algorithms.gcd;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.election.ElectionObservation;
@@ -10,7 +12,6 @@ import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.ElectionObservation.Joined;
-import dsim.algorithms.election.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.ProcessId;
 import dsim.trace.TraceEvent;
@@ -27,6 +28,9 @@ final class OrderConflicts implements AdvisingObserver {
     /** A single announcement of a lower member may only have crossed the announcement of the leader. */
     private static final int CONTESTS_MIN = 2;
 
+    /** A leader that has crashed misses one probe, and is then replaced. The latest probe may still be on its way. */
+    private static final int UNANSWERED_PROBES_MIN = 3;
+
     private final ListedMembers listed = new ListedMembers();
     private final Map<Address, Symptoms> members = new LinkedHashMap<>();
 
@@ -39,6 +43,11 @@ final class OrderConflicts implements AdvisingObserver {
         Symptoms member = members.get(event.node());
         if (member != null && event.kind() == TraceEvent.Kind.DELIVER) {
             member.onMessage(event.subject());
+        } else if (member != null
+                && event.kind() == TraceEvent.Kind.SEND
+                && event.subject() instanceof GroupMessage.Probe
+                && !member.leads) {
+            member.unansweredProbes.add(event.peer());
         } else if (member != null && event.subject() instanceof ElectionObservation observation) {
             member.onObservation(observation);
         }
@@ -69,8 +78,9 @@ final class OrderConflicts implements AdvisingObserver {
         private boolean isAskedFromAbove;
         private boolean hasWaitedInVain;
         private boolean isLeaderGuessed;
-        private Optional<ProcessId> lostLeader = Optional.empty();
-        private boolean followsLostLeader;
+
+        /** The probes since the current leader was announced, or last answered. */
+        private final Multiset<Address> unansweredProbes = HashMultiset.create();
 
         Symptoms(String name, ProcessId self, IdOrder order) {
             this.name = name;
@@ -91,29 +101,31 @@ final class OrderConflicts implements AdvisingObserver {
                         .map(sender -> order.isAbove(sender, self))
                         .orElseGet(() -> !listed.has(this::isBelow));
             } else if (message instanceof GroupMessage.ProbeAnswer) {
-                lostLeader = Optional.empty();
-                followsLostLeader = false;
+                unansweredProbes.clear();
             }
         }
 
         void onObservation(ElectionObservation observation) {
             leads = observation instanceof BecameLeader;
+            unansweredProbes.clear();
             if (observation instanceof ElectionStarted) {
                 countContest();
             } else if (observation instanceof ElectionRestarted) {
                 countContest();
                 hasWaitedInVain = true;
-            } else if (observation instanceof LeaderLost lost) {
-                lostLeader = Optional.of(lost.leader());
-            } else if (observation instanceof AcceptedLeader follows) {
+
+            } else if (observation instanceof AcceptedLeader) {
                 isContested = false;
                 contests = 0;
                 hasWaitedInVain = false;
-                followsLostLeader = lostLeader.equals(Optional.of(follows.leader()));
+                isAskedFromAbove = false;
             } else if (leads) {
                 hasWaitedInVain = false;
-                followsLostLeader = false;
             }
+        }
+
+        private boolean isLeaderSilent() {
+            return unansweredProbes.entrySet().stream().anyMatch(probes -> probes.getCount() >= UNANSWERED_PROBES_MIN);
         }
 
         private void countContest() {
@@ -125,7 +137,8 @@ final class OrderConflicts implements AdvisingObserver {
             String opposite = order == IdOrder.LARGEST ? "smallest" : "largest";
             return symptom()
                     .map(symptom -> symptom + " the " + opposite
-                            + " identity win. All members need the same order: use --order " + opposite
+                            + " identity win. All members need the same order. If theirs differs, use --order "
+                            + opposite
                             + " here, or start the others with --order " + Ascii.toLowerCase(order.name()) + ".");
         }
 
@@ -136,7 +149,7 @@ final class OrderConflicts implements AdvisingObserver {
             } else if (isAskedFromAbove && hasWaitedInVain) {
                 return Optional.of("The election does not end: a member that should beat " + name
                         + " waits for it. That member probably lets");
-            } else if (followsLostLeader && isLeaderGuessed && listed.has(this::isBelow)) {
+            } else if (isLeaderSilent() && isLeaderGuessed && listed.has(this::isBelow)) {
                 return Optional.of("The announcement names no leader, and the member that " + name
                         + " follows does not confirm that it leads. Either it ignores probes, or it lets");
             }

@@ -190,7 +190,7 @@ class AnswerTest {
             bully-announcements-cross    | At the end, p1 follows p2, which does not lead.
             bully-coordinator-collapses  | 34 messages (15 ELECTION, 10 OK, 9 COORDINATOR)
             berkeley-three-clocks        | second +1500 s -1200 s +300 s
-            gcd-greetings                | with answers from 2 of 5 members
+            gcd-greetings                | lists 5 members
             uppercase-server-down        | Over TCP, tcp gives up after 20 ms: connection refused.
         bitcoin-tampered-unvalidated | all 50 linked nodes have the same tampered chain.
         torrent-free-riders          | In group free, the file reaches 5 of 5 nodes

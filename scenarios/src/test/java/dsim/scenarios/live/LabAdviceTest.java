@@ -15,7 +15,9 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -84,6 +86,33 @@ class LabAdviceTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"f22, crash", "f22, pause", "f24, crash", "f24, pause", "f25, crash"})
+    void neverWarnsOfTheOrderIfAMemberGoesAndReturns(String dialect, String fault) {
+        for (int seed = 1; seed <= 12; seed++) {
+            Scenario scenario = Scenario.parse("""
+    seed: %d
+    stop: {at: 60s}
+    network: {latency: 1ms..20ms}
+    nodes:
+      gcd: {run: gcd, params: {dialect: DIALECT}}
+      p: {run: gcd-bully, count: 4, start: {every: 1s}, params: {dialect: DIALECT, order: smallest, inform-latecomers: true}}
+    faults: [{at: 10s, for: %dms, FAULT: p%d}, {at: 30s, for: 15s, FAULT: p1}]
+    """.formatted(seed, 1 + seed * 1237 % 15_000, 1 + seed % 3)
+                    .replace("DIALECT", dialect)
+                    .replace("FAULT", fault));
+            AdvisingObserver observer = observer(scenario.groups().get(0).algorithm());
+            Set<String> warnings = new LinkedHashSet<>();
+
+            ScenarioRun.evaluate(scenario, event -> {
+                observer.on(event);
+                warnings.addAll(observer.warnings());
+            });
+
+            assertEquals(Set.of(), warnings, "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {"never | '' | FAIL", "1s | '' | PASS", "never | {at: 6s, do: elect, node: p5} | PASS"})
@@ -100,5 +129,33 @@ class LabAdviceTest {
         assertEquals(
                 outcome == Status.FAIL,
                 Answer.in(result.sections()).sentences().toString().contains("probe-every"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5s, own, true", "5s, feed, false", "100ms, own, false"})
+    void saysHowFarTheClockOfAFeedIsAhead(String offset, String clock, boolean warns) {
+        RunResult result = ScenarioRun.of(Scenario.parse("""
+    stop: {at: 20s}
+    nodes:
+      feed: {run: pricefeed, clock: {offset: %s}}
+      d: {run: arbitrage, params: {feed: feed, clock: %s, warn-ahead: 250ms}}
+    """.formatted(offset, clock)));
+
+        String answer = Answer.in(result.sections()).sentences().toString();
+        assertEquals(warns, answer.contains("--clock feed"), answer);
+        assertEquals(warns, answer.contains("5.0\u00a0s"), answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5s, true", "15s, false"})
+    void saysIfARunEndsBeforeItsScript(String end, boolean isCut) {
+        RunResult result = ScenarioRun.of(Scenario.parse("""
+    stop: {at: %s}
+    nodes:
+      feed: {run: pricefeed, params: {script: "0,EUR,USD,1.1\\n10,EUR,USD,1.2"}}
+      d: {run: arbitrage, params: {feed: feed}}
+    """.formatted(end)));
+
+        assertEquals(isCut, Answer.in(result.sections()).sentences().toString().contains("script"));
     }
 }

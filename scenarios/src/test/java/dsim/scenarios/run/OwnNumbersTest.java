@@ -37,6 +37,8 @@ class OwnNumbersTest {
         gcd-greetings                  | nodes.m.count=6 nodes.late.params.answers-after=1s
         bully-smallest-wins            | nodes.student.count=30 nodes.student.identity.days=1..5
         bully-smallest-wins            | nodes.student.count=3 network.latency=200ms
+        gcd-birthday-election          | nodes.student.count=14 nodes.student.identity.days=1..3
+        arbitrage-bellman-ford         | nodes.feed.params.script=never
         arbitrage-three-step-loops     | nodes.d.count=1 network.loss=30% nodes.feed.params.cycle=4
         chord-join-and-query           | nodes.n.count=30
         chord-join-and-query           | nodes.n.count=4

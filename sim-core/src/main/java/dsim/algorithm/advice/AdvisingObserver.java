@@ -26,6 +26,11 @@ public interface AdvisingObserver extends LiveObserver {
         return Optional.empty();
     }
 
+    /** Whether the nodes depend on a connection from a peer. If not, its absence matters only as a sign of a firewall. */
+    default boolean needsCaller() {
+        return true;
+    }
+
     /** The addresses at which the other nodes look for the members of the group. The node should listen at one of them. */
     default ImmutableList<Address> listedAddresses() {
         return ImmutableList.of();

@@ -1,0 +1,138 @@
+package dsim.algorithms.gcd;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.ElectionObservation.Withdrew;
+import dsim.algorithms.election.IdOrder;
+import dsim.algorithms.election.ProcessId;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The answer of lab 2, simulated or live: who has joined with which identity, and why the leader wins. */
+final class GroupAnswer implements ReportObserver {
+
+    private static final int SHOWN_MAX = 6;
+
+    private final ListedMembers listed = new ListedMembers();
+
+    /** The members of this run, in contrast to the members of other programs. */
+    private final Map<ProcessId, Address> own = new HashMap<>();
+
+    /** The leader of each member of this run that is up and takes part. */
+    private final Map<Address, Optional<ProcessId>> leaders = new HashMap<>();
+
+    private IdOrder order = IdOrder.LARGEST;
+
+    @Override
+    public void on(TraceEvent event) {
+        listed.on(event);
+        Object subject = event.subject();
+        if (subject instanceof Joined joined) {
+            own.put(joined.self(), event.node());
+            order = joined.order();
+        }
+        if (event.kind() == TraceEvent.Kind.CRASH || subject instanceof Withdrew) {
+            leaders.remove(event.node());
+        } else if (subject instanceof BecameLeader leads) {
+            leaders.put(event.node(), Optional.of(leads.self()));
+        } else if (subject instanceof AcceptedLeader follows) {
+            leaders.put(event.node(), Optional.of(follows.leader()));
+        } else if (subject instanceof ElectionObservation) {
+            leaders.put(event.node(), Optional.empty());
+        }
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        // If a scenario gives no identities, the members are only numbered, and there is nothing to explain.
+        return own.keySet().stream().allMatch(Gcd::isByPosition)
+                ? ImmutableList.of(table())
+                : ImmutableList.of(table(), answer());
+    }
+
+    Answer answer() {
+        List<ProcessId> ranked = ranked();
+        return Answer.of(leader().map(this::reason).orElse(""))
+                .showing(
+                        ranked.size() <= SHOWN_MAX
+                                ? table()
+                                : table(
+                                        "The " + SHOWN_MAX + " strongest of "
+                                                + Numbers.counted(ranked.size(), "member"),
+                                        ranked.subList(0, SHOWN_MAX)));
+    }
+
+    /** The leader on which all members of this run agree, unless it is known to be down. */
+    private Optional<ProcessId> leader() {
+        Set<Optional<ProcessId>> followed = new HashSet<>(leaders.values());
+        return followed.size() == 1 ? followed.iterator().next().filter(id -> !isDown(id)) : Optional.empty();
+    }
+
+    private boolean isDown(ProcessId id) {
+        return own.containsKey(id) && !leaders.containsKey(own.get(id));
+    }
+
+    private List<ProcessId> ranked() {
+        Set<ProcessId> all = new HashSet<>(Sets.union(own.keySet(), listed.identities()));
+        leader().ifPresent(all::add);
+        return all.stream().sorted(order.reversed()).toList();
+    }
+
+    private Table table() {
+        return table("Members, the strongest first", ranked());
+    }
+
+    private Table table(String title, List<ProcessId> members) {
+        Optional<ProcessId> leader = leader();
+        return Table.of("group", title, members)
+                .words("member", "member", this::name)
+                .numbers("days", "days to birthday", ProcessId::days)
+                .numbers("suId", "SU id", id -> Long.toString(id.suId()))
+                .words("state", "at the end", id -> leader.equals(Optional.of(id)) ? "leads" : isDown(id) ? "down" : "")
+                .build();
+    }
+
+    private String name(ProcessId id) {
+        return own.containsKey(id)
+                ? own.get(id).host()
+                : listed.addressOf(id).map(Address::name).orElse(id.toString());
+    }
+
+    private String reason(ProcessId leader) {
+        List<ProcessId> ranked = ranked();
+        if (ranked.size() == 1) {
+            return name(leader) + " wins because it is the only member.";
+        }
+        int rank = ranked.indexOf(leader);
+        boolean isSmallest = order == IdOrder.SMALLEST;
+        String tie = rank + 1 < ranked.size() && ranked.get(rank + 1).days() == leader.days()
+                ? ", and a " + (isSmallest ? "smaller" : "larger") + " SU id than " + name(ranked.get(rank + 1))
+                : "";
+        return stronger(ranked.subList(0, rank)) + name(leader) + " wins with the " + (isSmallest ? "fewest" : "most")
+                + " days to its birthday (" + leader.days() + ")" + tie + ".";
+    }
+
+    private String stronger(List<ProcessId> members) {
+        if (members.isEmpty()) {
+            return "";
+        }
+        boolean isOne = members.size() == 1;
+        return (isOne ? name(members.get(0)) + " is" : members.size() + " members are") + " stronger, but "
+                + (members.stream().allMatch(this::isDown) ? "down" : "not leading") + ". Of the others, ";
+    }
+}
