@@ -21,7 +21,7 @@ final class ConversationLog {
     void onStage(Address peer, Stage stage, long nanos) {
         Conversation known = byPeer.get(peer);
         if (known == null || known.stage() == Stage.CONNECTING || stage == Stage.CALLED) {
-            put(new Conversation(peer, stage, ByteString.empty(), nanos));
+            put(new Conversation(peer, stage, ByteString.empty(), nanos, false));
         }
     }
 
@@ -34,19 +34,24 @@ final class ConversationLog {
         Conversation known = byPeer.get(connection.socket);
         if (known != null && !connection.isOver()) {
             ByteString before = connection.unreadSize() > 0 ? known.bytes() : ByteString.empty();
-            put(new Conversation(known.peer(), known.stage(), joined(before, received), nanos));
+            put(new Conversation(known.peer(), known.stage(), joined(before, received), nanos, false));
         }
     }
 
     void afterReading(Connection connection) {
         Conversation known = byPeer.get(connection.socket);
         if (known != null && known.stage() != Stage.HEARD && connection.hasReceived) {
-            put(new Conversation(known.peer(), Stage.HEARD, known.bytes(), known.atNanos()));
+            put(new Conversation(known.peer(), Stage.HEARD, known.bytes(), known.atNanos(), known.isClosed()));
         }
     }
 
+    void onClosed(Address peer) {
+        byPeer.computeIfPresent(
+                peer, (same, known) -> new Conversation(peer, known.stage(), known.bytes(), known.atNanos(), true));
+    }
+
     void onDatagram(Address peer, ByteBuffer received, long nanos) {
-        put(new Conversation(peer, Stage.HEARD, joined(ByteString.empty(), received), nanos));
+        put(new Conversation(peer, Stage.HEARD, joined(ByteString.empty(), received), nanos, false));
     }
 
     private static ByteString joined(ByteString before, ByteBuffer received) {

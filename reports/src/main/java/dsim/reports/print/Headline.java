@@ -5,6 +5,7 @@ import dsim.document.Facts;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
+import dsim.document.Value;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,8 +24,17 @@ final class Headline {
                 .findFirst();
     }
 
-    /** The verdict as people read it. A report of marks, which has the fact {@code studentGroups}, says "open" for "vacuous". */
+    /**
+     * The verdict as people read it. A report of marks, which has the fact {@code studentGroups}, says "open" for "vacuous". A live run that
+     * {@code hasReceived} something says "no result" for "unreachable".
+     */
     static String verdict(Document document) {
+        if (document.status() == Status.UNREACHABLE
+                && facts(document)
+                        .anyMatch(fact ->
+                                fact.key().equals("hasReceived") && fact.value().equals(Value.of(true)))) {
+            return "no result";
+        }
         boolean hasMarks = facts(document).anyMatch(fact -> fact.key().equals("studentGroups"));
         return hasMarks && document.status() == Status.VACUOUS
                 ? "open"

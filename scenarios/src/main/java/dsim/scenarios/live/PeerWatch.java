@@ -30,6 +30,9 @@ public final class PeerWatch implements TraceSink {
     private static final long SILENT_AFTER_NANOS = Duration.ofSeconds(3).toNanos();
     private static final int PEERS_MAX = 10_000;
 
+    /** Trouble has lasted once so many looks in a row have seen it. Unlike time, looks do not pass while this process is stalled. */
+    private static final int LASTING_LOOKS = 5;
+
     private final AdvisingObserver observer;
     private final HostControl<?> host;
     private final ImmutableMap<String, Address> nodes;
@@ -42,7 +45,7 @@ public final class PeerWatch implements TraceSink {
 
     private final Map<String, Long> firstSentAt = new HashMap<>();
     private List<String> printed = List.of();
-    private boolean wasTroubled;
+    private int troubledLooks;
 
     /**
      * Watches a run. Register this sink as a {@linkplain LiveRun#listener listener} of the run.
@@ -55,7 +58,7 @@ public final class PeerWatch implements TraceSink {
         this.nodes = nodes;
     }
 
-    /** Looks at the run once a second, and prints what is wrong or has recovered, with its time. */
+    /** Looks at the run once a second, and prints trouble that lasts, and its end, with its time. */
     public void printTo(ObjLongConsumer<String> output) {
         lookAt(LOOK_EVERY_NANOS, output);
     }
@@ -64,13 +67,17 @@ public final class PeerWatch implements TraceSink {
         host.at(nanos, () -> {
             long now = host.nanos();
             Optional<Reach> reach = reach(now);
-            boolean isTroubled = reach.filter(Reach::isTroubled).isPresent();
-            List<String> sentences = sentences(isTroubled || wasTroubled ? reach : Optional.empty());
-            wasTroubled = isTroubled;
+            boolean hadLasted = hasLasted();
+            troubledLooks = reach.filter(Reach::isTroubled).isPresent() ? troubledLooks + 1 : 0;
+            List<String> sentences = sentences(hadLasted || hasLasted() ? reach : Optional.empty());
             sentences.stream().filter(each -> !printed.contains(each)).forEach(each -> output.accept(each, now));
             printed = sentences;
             lookAt(now + LOOK_EVERY_NANOS, output);
         });
+    }
+
+    private boolean hasLasted() {
+        return troubledLooks >= LASTING_LOOKS;
     }
 
     @Override
@@ -94,7 +101,9 @@ public final class PeerWatch implements TraceSink {
 
     private ImmutableList<String> sentences(Optional<Reach> reach) {
         return ImmutableList.<String>builder()
-                .addAll(reach.map(Reach::sentences).orElse(ImmutableList.of()))
+                .addAll(reach.map(it ->
+                                it.sentences(hasLasted() || observer.failure().isPresent()))
+                        .orElse(ImmutableList.of()))
                 .addAll(observer.warnings())
                 .build();
     }
@@ -130,13 +139,15 @@ public final class PeerWatch implements TraceSink {
         boolean wasReached = contacts.hasAccepted()
                 || (peers.connectWithin().isEmpty()
                         && known.stream().map(Address::toString).anyMatch(heard::contains));
+        boolean arePeersLocal = known.stream().allMatch(ThisMachine::has);
         return new Reach(
                 known.size(),
                 reached,
                 failures.build(),
                 silent,
                 wasReached,
-                isOverdue,
+                isOverdue && (observer.needsCaller() || !arePeersLocal),
+                arePeersLocal,
                 nodes.values().asList().get(0));
     }
 

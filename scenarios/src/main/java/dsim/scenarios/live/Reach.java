@@ -20,6 +20,7 @@ import java.util.List;
  * @param silent how many of the other known peers have left messages unanswered for some time
  * @param wasReached whether another program has reached a node
  * @param isOverdue whether a reached peer should have connected back by now
+ * @param arePeersLocal whether all known peers are on this machine, where no firewall or router is in the way
  * @param listen where the first node listens; port 0 if it only connects
  */
 record Reach(
@@ -29,16 +30,27 @@ record Reach(
         int silent,
         boolean wasReached,
         boolean isOverdue,
+        boolean arePeersLocal,
         Address listen) {
 
-    /** The counts, and then the likely cause and the next step if something is wrong. */
-    ImmutableList<String> sentences() {
-        return Answer.of(counts(), outgoingAdvice(), incomingAdvice()).sentences();
+    /**
+     * The counts, and what follows from them.
+     *
+     * @param withCause whether to add the likely cause of any trouble, and the next step
+     */
+    ImmutableList<String> sentences(boolean withCause) {
+        return Answer.of(counts(), isolation(), withCause ? outgoingAdvice() : "", withCause ? incomingAdvice() : "")
+                .sentences();
     }
 
     /** Whether a peer could not be reached, or should have connected back by now. */
     boolean isTroubled() {
-        return silent > 0 || !failures.isEmpty() || (isOverdue && !wasReached);
+        return isBlocked() || (isOverdue && !wasReached);
+    }
+
+    /** Lists of members keep the peers that have ended or moved, so a refusal is normal as long as another peer has been reached. */
+    private boolean isBlocked() {
+        return silent > 0 || failures.size() > (reached > 0 ? failures.count(DisconnectReason.REFUSED) : 0);
     }
 
     private String counts() {
@@ -61,34 +73,42 @@ record Reach(
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }
 
-    private String outgoingAdvice() {
-        String alone = reached == 0 && !wasReached
-                ? "So this run is isolated, and its result says nothing about the group. "
-                : "";
-        if (failures.contains(DisconnectReason.UNRESOLVED)) {
-            return alone + "This machine cannot resolve the host name of a peer. Let the peers use IP addresses.";
-        } else if (silent > 0 || failures.contains(DisconnectReason.TIMED_OUT)) {
-            return alone
-                    + "A silent peer is probably down, or behind a firewall or a home router. Check that it runs, and that its port is open.";
-        } else if (!failures.isEmpty()) {
-            return alone
-                    + "A peer that refuses has probably ended, or listens only on the 127.0.0.1 of another machine. Check that it runs at the listed address.";
+    private String isolation() {
+        if (reached > 0 || wasReached) {
+            return "";
+        } else if (isBlocked()) {
+            return "So this run is isolated, and its result says nothing about the group.";
         }
-        return "";
+        return known == 0 && ThisMachine.has(listen)
+                ? "Only programs on this machine can reach " + listen + "; --listen chooses another address."
+                : "";
+    }
+
+    private String outgoingAdvice() {
+        if (!isBlocked()) {
+            return "";
+        } else if (failures.contains(DisconnectReason.UNRESOLVED)) {
+            return "This machine cannot resolve the host name of a peer. Let the peers use IP addresses.";
+        } else if (silent > 0 || failures.contains(DisconnectReason.TIMED_OUT)) {
+            return arePeersLocal
+                    ? "A silent peer is probably down or stalled. Check that it runs."
+                    : "A silent peer is probably down, or behind a firewall or a home router. Check that it runs, and that its port is open.";
+        }
+        return "A peer that refuses has probably ended"
+                + (ThisMachine.has(listen) ? "" : ", or listens only on the 127.0.0.1 of another machine")
+                + ". Check that it runs at the listed address.";
     }
 
     private String incomingAdvice() {
-        if (wasReached) {
+        if (wasReached || !isOverdue) {
             return "";
-        } else if (isOverdue) {
-            return "No peer has connected back to " + listen
-                    + ". If the peers run on other machines, a firewall or a home router (NAT) probably blocks them:"
-                    + " run dsim in their network, or open a port in your firewall and give it with --port."
-                    + " Otherwise, compare their --dialect and, in an election, their --order.";
         }
-        return known == 0 && listen.host().startsWith("127.")
-                ? "Only programs on this machine can reach " + listen + "; --listen chooses another address."
-                : "";
+        return "No peer has connected back to " + listen
+                + (arePeersLocal
+                        ? ". Compare"
+                        : ". If the peers run on other machines, a firewall or a home router (NAT) probably blocks them:"
+                                + " run dsim in their network, or open a port in your firewall and give it with --port. Otherwise, compare")
+                + " their --dialect and, in an election, their --order.";
     }
 
     /** The counts for JSON. */

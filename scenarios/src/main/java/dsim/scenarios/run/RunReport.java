@@ -31,6 +31,7 @@ import dsim.document.Timeline;
 import dsim.document.Value;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
+import dsim.network.DropReason;
 import dsim.random.Seed;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -360,7 +361,15 @@ public final class RunReport {
         wallMillis.ifPresent(
                 millis -> footer.add(new Fact("wallMillis", "run time", new Value.Quantity(millis, 0, "ms"))));
         footer.add(Facts.fact("digest", result.digest()));
+        unreachable.ifPresent(why -> footer.add(new Fact("hasReceived", "", hasReceived())));
         return new Facts("", "", footer.addAll(facts).build());
+    }
+
+    /** Whether anything has arrived, even bytes that were no message. */
+    private boolean hasReceived() {
+        Measured dropped = result.metrics().get("dropped.by-reason");
+        return !number("messages.delivered").equals("0")
+                || dropped != null && dropped.parts().containsKey(DropReason.MALFORMED.toString());
     }
 
     // ---- timeline

@@ -1,6 +1,7 @@
 package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
@@ -151,6 +152,7 @@ class ArbitrageCommandsIT {
                     detector.prints("detector receives only expired quotes").stop();
 
             said.assertSays(ExitCode.UNREACHABLE, "use --clock feed");
+            assertFalse(said.out().contains("serve pricefeed"), said.out());
         }
     }
 

@@ -81,7 +81,7 @@ class ListenAddressesIT {
         String serve = "serve gcd --members 1 --bots 1 --for 100ms --listen " + Loopback.assumed("127.0.0.2") + ":0";
 
         dsim(serve + " --any-host").assertSays(ExitCode.OK, "member1 at 127.0.0.2:", "bot1 at 127.0.0.2:");
-        dsim(serve).assertSays(ExitCode.OK, "gcd at 127.0.0.2:", "bot1 at 127.0.0.1:");
+        dsim(serve).assertSays(ExitCode.OK, "gcd at 127.0.0.2:", "bot1 at 127.0.0.1:", "add --any-host");
     }
 
     @Test

@@ -103,14 +103,14 @@ class LiveBullyIT {
     }
 
     @Test
-    void isUnreachableIfTheGcdRejectsIt() throws Exception {
+    void hasNoResultIfTheGcdRejectsIt() throws Exception {
         try (ServerSocket gcd = port()) {
             answers(gcd, "8004951d000000000000008c19556e6578706563746564206d6573736167653a2048454c4c4f942e");
 
             Shell.Said said = Shell.in(directory).run(member(gcd.getLocalPort(), "20,1234567"));
 
             assertEquals(ExitCode.UNREACHABLE, said.exitCode());
-            assertTrue(said.out().contains("  UNREACHABLE  "), said.out());
+            assertTrue(said.out().contains("  NO RESULT  ") && !said.out().contains("serve gcd"), said.out());
             assertTrue(said.complaints().contains("try another --dialect"), said.err());
         }
     }

@@ -49,13 +49,9 @@ class PeerWatchIT {
 
     private static Reach runUntil(LiveRun run, int port, Predicate<Reach> isSettled) {
         PeerWatch watch = new PeerWatch(new Knowing(Address.of("127.0.0.1", port)), run.control(), run.addresses());
-        watch.printTo((sentence, nanos) -> {
-            if (isSettled.test(watch.reach(nanos).orElseThrow())) {
-                run.stop();
-            }
-        });
+        stopWhen(isSettled, run, watch, 0);
         LiveResult result = run.listener(watch).carryOut(LiveRuns.PATIENCE);
-        assertEquals(LiveSummary.Reason.STOPPED, result.end().reason(), "the state is printed during the run");
+        assertEquals(LiveSummary.Reason.STOPPED, result.end().reason());
         return watch.reach(result.run().virtualNanos()).orElseThrow();
     }
 
@@ -69,7 +65,15 @@ class PeerWatchIT {
                     now -> !now.failures().isEmpty());
 
             assertEquals(
-                    new Reach(1, 0, ImmutableMultiset.of(DisconnectReason.REFUSED), 0, false, false, reach.listen()),
+                    new Reach(
+                            1,
+                            0,
+                            ImmutableMultiset.of(DisconnectReason.REFUSED),
+                            0,
+                            false,
+                            false,
+                            true,
+                            reach.listen()),
                     reach);
         }
     }
@@ -79,8 +83,8 @@ class PeerWatchIT {
         try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Reach reach = runUntil(open(peer.getLocalPort()), peer.getLocalPort(), now -> now.reached() > 0);
 
-            assertEquals(new Reach(1, 1, ImmutableMultiset.of(), 0, false, true, reach.listen()), reach);
-            assertEquals(2, reach.sentences().size(), "the counts and the advice");
+            assertEquals(new Reach(1, 1, ImmutableMultiset.of(), 0, false, true, true, reach.listen()), reach);
+            assertEquals(2, reach.sentences(true).size(), "the counts and the advice");
         }
     }
 
@@ -96,24 +100,22 @@ class PeerWatchIT {
 
             PeerWatch watch = new PeerWatch(
                     new Knowing(Address.of("127.0.0.1", peer.getLocalPort())), run.control(), run.addresses());
-            stopWhenReachedBothWays(run, watch, 0);
+            stopWhen(now -> now.reached() > 0 && now.wasReached(), run, watch, 0);
             LiveResult result = run.listener(watch).carryOut(LiveRuns.PATIENCE);
             Reach reach = watch.reach(result.run().virtualNanos()).orElseThrow();
 
             assertFalse(reach.isTroubled());
 
-            assertEquals(1, reach.sentences().size(), "only the counts");
+            assertEquals(1, reach.sentences(true).size(), "only the counts");
         }
     }
 
-    private static void stopWhenReachedBothWays(LiveRun run, PeerWatch watch, long nanos) {
+    private static void stopWhen(Predicate<Reach> isSettled, LiveRun run, PeerWatch watch, long nanos) {
         run.control().at(nanos, () -> {
-            if (watch.reach(nanos)
-                    .filter(now -> now.reached() > 0 && now.wasReached())
-                    .isPresent()) {
+            if (watch.reach(nanos).filter(isSettled).isPresent()) {
                 run.stop();
             } else {
-                stopWhenReachedBothWays(run, watch, nanos + 10_000_000);
+                stopWhen(isSettled, run, watch, nanos + 10_000_000);
             }
         });
     }

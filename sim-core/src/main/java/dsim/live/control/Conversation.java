@@ -8,8 +8,9 @@ import dsim.actor.ByteString;
  *
  * @param bytes the beginning of what the program has sent; after its first message, the beginning of the latest bytes
  * @param atNanos when the conversation began, or when bytes last arrived
+ * @param isClosed whether the latest connection has ended
  */
-public record Conversation(Address peer, Stage stage, ByteString bytes, long atNanos) {
+public record Conversation(Address peer, Stage stage, ByteString bytes, long atNanos, boolean isClosed) {
 
     /** The largest number of bytes that are kept. */
     public static final int BYTES_MAX = 100;

@@ -145,7 +145,7 @@ public final class FetchReport implements AdvisingObserver {
                                 "; ",
                                 "no peer delivered the block" + (isDone ? "" : " in time")
                                         + (failures.isEmpty() ? "" : ": "),
-                                networkHint())));
+                                networkHint() + shortChainHint())));
     }
 
     /** The report follows at once when the last peer has failed. */
@@ -175,12 +175,21 @@ public final class FetchReport implements AdvisingObserver {
                 .orElse("");
     }
 
-    /** The server that has the block, if a peer was missing or its chain was too short. */
+    private String shortChainHint() {
+        boolean isTooShort = failures.stream().anyMatch(failed -> failed.failure() == Failure.TOO_SHORT);
+        return isTooShort
+                        && !options.saveBlocks()
+                        && options.wantedHeight().orElse(0) <= ServedBlocks.REGTEST_EXTENDED.heightMax()
+                ? ". If the peer is dsim's own node, restart it with --extend"
+                : "";
+    }
+
+    /** The server that has the block, if a peer was missing. */
     @Override
     public ImmutableList<String> remedy() {
         int height = options.wantedHeight().orElse(0);
         Optional<PeerFailed> replaceable = failures.stream()
-                .filter(failed -> failed.failure() == Failure.TOO_SHORT || failed.failure() == Failure.REFUSED)
+                .filter(failed -> failed.failure() == Failure.REFUSED)
                 .findFirst();
         boolean acceptsRegtest =
                 !options.saveBlocks() && options.network().orElse(BitcoinNetwork.REGTEST) == BitcoinNetwork.REGTEST;

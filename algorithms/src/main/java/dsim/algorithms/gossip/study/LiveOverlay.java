@@ -133,10 +133,10 @@ final class LiveOverlay implements LiveObserver {
     }
 
     private List<Command> remedies(Invocation call) {
-        if (!canListDegrees) {
+        if (lists == 0) {
             return List.of(
                     call.command("live", "gossip-seed", "--listen", seeds.get(0).toString()));
-        } else if (listsWithDegrees == 0) {
+        } else if (canListDegrees && listsWithDegrees == 0) {
             String file =
                     call.argument(call.argument("--live").equals(AlphaStudy.FILE_OF_SEEDS) ? "--seeds" : "--live");
             return List.of(
@@ -166,6 +166,7 @@ final class LiveOverlay implements LiveObserver {
     private ImmutableList<Fact> facts(Optional<PowerLawStudy> study, Tally tally) {
         ImmutableList.Builder<Fact> facts = ImmutableList.<Fact>builder()
                 .add(new Fact("seeds", "seeds", listsWithDegrees + " of " + seeds.size() + " sent degrees"))
+                .add(new Fact("hasReceived", "", lists > 0))
                 .add(Facts.fact("peers", degrees.size()))
                 .add(Facts.fact(
                         "links",

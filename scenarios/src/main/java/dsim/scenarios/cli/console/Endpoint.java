@@ -43,6 +43,13 @@ public final class Endpoint {
                 && InetAddresses.forString(address.host()).isAnyLocalAddress();
     }
 
+    /** As a destination, {@code 0.0.0.0} means this machine over IPv4, and {@code ::} over IPv6. Users copy both from servers' output. */
+    public static Address destination(Address address) {
+        return isEveryInterface(address)
+                ? Address.of(address.host().contains(":") ? "::1" : LOOPBACK, address.port())
+                : address;
+    }
+
     /** An address with the first IP address of its host, or as it is given if the host is unknown. */
     public static Address withIp(Address address) {
         return InetAddresses.isInetAddress(address.host())
@@ -67,7 +74,7 @@ public final class Endpoint {
 
     /** The local address from which packets to a peer are sent, and at which it can answer; empty if there is no route. */
     public static Optional<String> ownHostTowards(Address peer) {
-        for (Address ip : ips(peer)) {
+        for (Address ip : ips(destination(peer))) {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.connect(new InetSocketAddress(ip.host(), ip.port()));
                 return Optional.of(InetAddresses.toAddrString(socket.getLocalAddress()));

@@ -11,6 +11,7 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ import java.util.Optional;
  * <ul>
  *   <li>Commands that must tell other programs their address announce the local IP address from which they reach the server, even if they
  *       listen at 0.0.0.0.
- *   <li>Nodes of Chord and Berkeley refuse 0.0.0.0, and use the first IP address of a host name.
+ *   <li>Nodes of Chord and Berkeley refuse to listen at 0.0.0.0, and use the first IP address of a host name.
  *   <li>The members that a Group Coordinator Daemon starts listen on 127.0.0.1, or at the daemon's IP address if it accepts any host.
  *   <li>A BitTorrent peer listens on loopback, unless the command line names a tracker or an address to listen at.
  * </ul>
@@ -35,6 +36,9 @@ record ListenAddresses<C extends Record>(
         LiveMode<C, ?, ?> mode,
         C config,
         ImmutableList<Address> endpoints) {
+
+    /** The flag with which a server lets its other nodes share its IP address. */
+    private static final String ANY_HOST = "any-host";
 
     /** Whether the messages of an algorithm name their sender by its IP address, with which the nodes compare others. */
     static <C extends Record> boolean needsIps(Algorithm<C, ?, ?> algorithm, C config) {
@@ -57,7 +61,6 @@ record ListenAddresses<C extends Record>(
         }
         if (needsIps(algorithm, config)) {
             requireOneInterface(first);
-            endpoints.forEach(ListenAddresses::requireOneInterface);
         }
         return first;
     }
@@ -83,9 +86,19 @@ record ListenAddresses<C extends Record>(
     /** A plan in which the first node of the main group listens at an address, and the others at free ports. */
     LivePlan plan(LivePlan plan, Scenario scenario, Group main, Address first) {
         boolean isShared = mode.isSharingHost(config) && scenario.groups().size() > 1;
-        if (isShared && Endpoint.isEveryInterface(first)) {
+        List<String> missing = new ArrayList<>();
+        if (!isShared
+                && !first.host().equals(Endpoint.LOOPBACK)
+                && !first.host().equals("::1")
+                && mode.aliases().stream().anyMatch(alias -> alias.name().equals(ANY_HOST))) {
+            missing.add("add --" + ANY_HOST);
+        }
+        if (Endpoint.isEveryInterface(first) && (isShared || !missing.isEmpty())) {
+            missing.add("give --listen the IP address of one interface");
+        }
+        if (scenario.groups().size() > 1 && !missing.isEmpty()) {
             console.report("only " + main.addresses().get(0).host() + " listens at " + first.host()
-                    + ": for other machines to reach all nodes, give --listen the IP address of one interface");
+                    + ": for other machines to reach all nodes, " + String.join(", and ", missing));
         }
         LivePlan listening = plan;
         for (Group group : isShared && !Endpoint.isEveryInterface(first) ? scenario.groups() : List.of(main)) {

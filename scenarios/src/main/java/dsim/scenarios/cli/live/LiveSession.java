@@ -2,6 +2,7 @@ package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
@@ -36,6 +37,7 @@ import dsim.scenarios.live.LiveResult;
 import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.live.PeerWatch;
 import dsim.scenarios.live.Recorder;
+import dsim.scenarios.live.ThisMachine;
 import dsim.scenarios.live.UntestedChecks;
 import dsim.scenarios.run.RunReport;
 import java.io.IOException;
@@ -60,6 +62,7 @@ final class LiveSession {
     private ImmutableList<Fact> overrides = ImmutableList.of();
     private Optional<String> note = Optional.empty();
     private Alternatives alternatives = Alternatives.NONE;
+    private ImmutableList<Address> endpoints = ImmutableList.of();
     private Supplier<Optional<Command>> partner = Optional::empty;
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
     private ImmutableList<String> unchecked = ImmutableList.of();
@@ -99,8 +102,9 @@ final class LiveSession {
         return this;
     }
 
-    /** Sets the command that is suggested if the run ends without a result. */
-    LiveSession partner(Supplier<Optional<Command>> serve) {
+    /** Sets the addresses that the user has named, and the command that is suggested if no program is there. */
+    LiveSession partner(ImmutableList<Address> named, Supplier<Optional<Command>> serve) {
+        endpoints = named;
         partner = serve;
         return this;
     }
@@ -180,10 +184,14 @@ final class LiveSession {
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
-            Optional<String> failure = observer.failure().map(misunderstandings::explained);
+            Optional<String> failure =
+                    observer.failure().map(what -> misunderstandings.explained(what, observer.isDone()));
             retry = failure.filter(what -> !interruption.isWanted()).flatMap(what -> observer.retryWith());
             if (retry.isPresent()) {
                 return ExitCode.UNREACHABLE;
+            }
+            if (failure.isPresent()) {
+                missingServer(misunderstandings.present()).ifPresent(this::suggest);
             }
             Document report = plan.namingLeftOutFaults(
                     report(result, wallMillis, diagram, failure, interruption), run.scenario());
@@ -205,6 +213,23 @@ final class LiveSession {
             log.ifPresent(LogFile::close);
             recorder.ifPresent(LiveSession::close);
         }
+    }
+
+    /**
+     * The command that starts the server which the run has missed. It helps only on this machine, and only at a port that is free.
+     *
+     * @param present the programs that have answered. A server may answer from another port than the one at which it was asked.
+     */
+    private Optional<Command> missingServer(ImmutableSet<Address> present) {
+        ImmutableList<String> remedy = adviser().remedy();
+        if (!endpoints.isEmpty() && endpoints.stream().noneMatch(ThisMachine::has)) {
+            return Optional.empty();
+        } else if (remedy.isEmpty()) {
+            return present.isEmpty() ? partner.get() : Optional.empty();
+        }
+        boolean isTaken = present.stream()
+                .anyMatch(peer -> remedy.contains(peer.toString()) || remedy.contains(Integer.toString(peer.port())));
+        return isTaken ? Optional.empty() : Optional.of(console.call().with(remedy));
     }
 
     private AdvisingObserver adviser() {
@@ -314,10 +339,7 @@ final class LiveSession {
     private Document runReport(
             LiveResult result, long wallMillis, Optional<SpaceTimeRecorder> diagram, Optional<String> failure) {
         RunReport report = new RunReport(hasUsersChecks ? result.run() : UntestedChecks.excuseAll(result.run()));
-        failure.flatMap(any -> adviser().remedy().isEmpty()
-                        ? partner.get()
-                        : Optional.of(console.call().with(adviser().remedy())))
-                .ifPresent(report::next);
+
         next.ifPresent(report::next);
         if (!unchecked.isEmpty()) {
             report.fact(

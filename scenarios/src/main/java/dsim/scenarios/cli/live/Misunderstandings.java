@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.Storage;
@@ -9,12 +10,14 @@ import dsim.live.control.Conversation;
 import dsim.live.control.Conversation.Stage;
 import dsim.live.control.HostControl;
 import dsim.network.DropReason;
+import dsim.scenarios.live.ThisMachine;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,12 +25,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Tells the user of any live command that another program has sent nothing, or something that dsim does not understand. */
+/**
+ * Tells the user of any live command that another program has sent nothing, or something that dsim does not understand. It suspects
+ * another protocol only of a program that has never been understood.
+ */
 final class Misunderstandings implements TraceSink {
 
     private static final int REPORTS_MAX = 1000;
+    private static final int UNDERSTOOD_MAX = 10_000;
     private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long SILENT_AFTER_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long INCOMPLETE_AFTER_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long SILENT_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
      * The other protocols that a command can speak.
@@ -48,7 +56,9 @@ final class Misunderstandings implements TraceSink {
     private final Set<List<Object>> reported = new HashSet<>();
 
     private Optional<Conversation> unreadable = Optional.empty();
-    private boolean hasUnderstood;
+
+    /** The programs that have sent a valid message, as events name them. The most recent one is last. */
+    private final Set<String> understood = new LinkedHashSet<>();
 
     /**
      * Follows a run.
@@ -74,8 +84,9 @@ final class Misunderstandings implements TraceSink {
                 && !nodes.containsKey(event.peer().host())) {
             Optional<ByteString> foreign =
                     event.subject() instanceof MaybeForeign message ? message.foreignBytes() : Optional.empty();
-            hasUnderstood |= foreign.isEmpty();
-            foreign.ifPresent(bytes -> onForeign(Address.parse(event.peer().host()), bytes, event.timeNanos()));
+            foreign.ifPresentOrElse(
+                    bytes -> onForeign(Address.parse(event.peer().host()), bytes, event.timeNanos()),
+                    () -> onUnderstood(event.peer().host()));
         } else if (isUnreadable(event)) {
             host.conversations().stream()
                     .filter(each -> each.peer().port() == event.node().port()
@@ -84,9 +95,21 @@ final class Misunderstandings implements TraceSink {
         }
     }
 
+    private void onUnderstood(String peer) {
+        understood.remove(peer);
+        understood.add(peer);
+        if (understood.size() > UNDERSTOOD_MAX) {
+            understood.remove(understood.iterator().next());
+        }
+    }
+
+    private boolean isUnderstood(Conversation conversation) {
+        return understood.contains(conversation.peer().toString());
+    }
+
     private void onForeign(Address peer, ByteString bytes, long nanos) {
         if (bytes.size() > 0) {
-            onUnreadable(new Conversation(peer, Stage.HEARD, bytes, nanos));
+            onUnreadable(new Conversation(peer, Stage.HEARD, bytes, nanos, false));
         } else {
             host.conversations().stream()
                     .filter(each -> each.peer().equals(peer))
@@ -102,12 +125,13 @@ final class Misunderstandings implements TraceSink {
 
     private void onUnreadable(Conversation conversation) {
         unreadable = unreadable.or(() -> Optional.of(conversation));
-        report(conversation);
+        report(conversation, !isUnderstood(conversation));
     }
 
     /**
      * Looks once a second for programs whose first message is overdue. A caller always owes a message. A program that was called owes
-     * one only while the command has got nowhere, because many messages need no answer.
+     * one only while the command has got nowhere, because many messages need no answer. Even then it may just be
+     * waiting for its next round, so its silence is reported without a cause.
      */
     void watch(BooleanSupplier lacksResult) {
         lookAt(LOOK_EVERY_NANOS, lacksResult);
@@ -115,13 +139,28 @@ final class Misunderstandings implements TraceSink {
 
     private void lookAt(long nanos, BooleanSupplier lacksResult) {
         host.at(nanos, () -> {
-            boolean isStuck = !hasUnderstood && lacksResult.getAsBoolean();
+            boolean isStuck = understood.isEmpty() && lacksResult.getAsBoolean();
             unheard()
-                    .filter(each -> host.nanos() - each.atNanos() > SILENT_AFTER_NANOS)
-                    .filter(each -> each.stage() == Stage.CALLED || each.bytes().size() > 0 || isStuck)
-                    .forEach(this::report);
+                    .filter(this::isOverdue)
+                    .filter(each ->
+                            each.bytes().size() > 0 || (each.stage() == Stage.CALLED ? !each.isClosed() : isStuck))
+                    .forEach(each -> report(
+                            each, each.stage() != Stage.ACCEPTED || each.bytes().size() > 0));
             lookAt(host.nanos() + LOOK_EVERY_NANOS, lacksResult);
         });
+    }
+
+    private boolean isOverdue(Conversation conversation) {
+        return host.nanos() - conversation.atNanos()
+                > (conversation.bytes().size() > 0 ? INCOMPLETE_AFTER_NANOS : SILENT_AFTER_NANOS);
+    }
+
+    /** The other programs that have accepted a connection or sent something. */
+    ImmutableSet<Address> present() {
+        return host.conversations().stream()
+                .filter(each -> each.stage() != Stage.CONNECTING && !nodes.containsValue(each.peer()))
+                .map(Conversation::peer)
+                .collect(ImmutableSet.toImmutableSet());
     }
 
     private Stream<Conversation> unheard() {
@@ -129,40 +168,60 @@ final class Misunderstandings implements TraceSink {
                 .filter(each -> each.stage() != Stage.HEARD && !nodes.containsValue(each.peer()));
     }
 
-    private void report(Conversation conversation) {
+    private void report(Conversation conversation, boolean withCause) {
         if (reported.size() < REPORTS_MAX
                 && reported.add(List.of(conversation.peer().host(), quoted(conversation.bytes())))) {
-            output.accept(sentences(conversation));
+            output.accept(sentences(conversation, withCause));
         }
     }
 
-    /** The failure of a run, followed by its likely cause. */
-    String explained(String failure) {
+    /**
+     * The failure of a run, followed by its likely cause.
+     *
+     * @param hasGivenUp whether the command has ended by itself; otherwise, a silent program may not have had enough time
+     */
+    String explained(String failure, boolean hasGivenUp) {
         return unreadable
-                .filter(each -> each.stage() != Stage.CALLED)
+                .filter(each -> each.stage() != Stage.CALLED && !isUnderstood(each))
                 .or(() -> unheard()
                         .filter(each -> each.stage() != Stage.CALLED)
                         .max(Comparator.comparingInt(each -> each.bytes().size())))
-                .map(this::sentences)
+                .map(each -> sentences(
+                        each,
+                        hasGivenUp
+                                || each.stage() != Stage.ACCEPTED
+                                || each.bytes().size() > 0
+                                || isOverdue(each)))
                 .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
-                        .filter(any -> alternatives.couldUseTcp() && !hasUnderstood))
+                        .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
                 .map(cause -> failure + (failure.endsWith("?") ? " " : ". ") + cause)
                 .orElse(failure);
     }
 
-    private String sentences(Conversation conversation) {
+    private String sentences(Conversation conversation, boolean withCause) {
+        return conversation.peer() + " " + behaviour(conversation) + (withCause ? ". " + cause(conversation) : "");
+    }
+
+    private String behaviour(Conversation conversation) {
         if (conversation.stage() == Stage.CONNECTING) {
-            return conversation.peer()
-                    + " has not answered the attempt to connect. Check the address, and whether a firewall drops the packets";
+            return "has not answered the attempt to connect";
+        } else if (conversation.bytes().size() == 0) {
+            return conversation.stage() == Stage.CALLED
+                    ? "connected and sent nothing"
+                    : "accepted the connection and sent nothing";
         }
-        String silence = conversation.stage() == Stage.CALLED
-                ? " connected and sent nothing"
-                : " accepted the connection and sent nothing";
-        return conversation.peer()
-                + (conversation.bytes().size() == 0
-                        ? silence
-                        : " sent this, which dsim does not understand: " + quoted(conversation.bytes()))
-                + ". It may speak another protocol"
+        return conversation.isClosed() && isUnderstood(conversation)
+                ? "ended the connection within a message"
+                : "sent this, which dsim does not understand: " + quoted(conversation.bytes());
+    }
+
+    private String cause(Conversation conversation) {
+        if (conversation.stage() == Stage.CONNECTING) {
+            return ThisMachine.has(conversation.peer())
+                    ? "It may be stalled"
+                    : "Check the address, and whether a firewall drops the packets";
+        }
+        return "It may speak another protocol"
                 + alternatives
                         .dialects()
                         .map(option -> ", so try another " + option)

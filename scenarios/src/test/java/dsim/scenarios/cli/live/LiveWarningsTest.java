@@ -1,0 +1,214 @@
+package dsim.scenarios.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.actor.DisconnectReason;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
+import dsim.live.control.Contacts;
+import dsim.live.control.Conversation;
+import dsim.live.control.Conversation.Stage;
+import dsim.live.control.HostControl;
+import dsim.live.control.Script;
+import dsim.network.DropReason;
+import dsim.scenarios.live.PeerWatch;
+import dsim.trace.TraceEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What live commands print about other programs, on a host whose clock and connections the test sets. */
+class LiveWarningsTest {
+
+    private static final Address PEER = Address.of("127.0.0.1", 8080);
+    private static final Address SELF = Address.of("p1", 1);
+    private static final ImmutableMap<String, Address> NODES = ImmutableMap.of("p1", Address.of("127.0.0.1", 9000));
+    private static final ByteString BYTES = ByteString.ofHex("6869");
+    private static final String FOREIGN = "another protocol";
+
+    private final VirtualHost host = new VirtualHost();
+    private final List<String> printed = new ArrayList<>();
+    private final Misunderstandings protocols =
+            new Misunderstandings(host, NODES, Misunderstandings.Alternatives.NONE, printed::add);
+
+    private record Member(ImmutableSet<Address> known, boolean needsCaller) implements AdvisingObserver {
+        @Override
+        public void on(TraceEvent event) {}
+
+        @Override
+        public Optional<Peers> peers() {
+            return Optional.of(new Peers(known, Optional.of(Duration.ofSeconds(4))));
+        }
+    }
+
+    private void converse(Stage stage, ByteString bytes, boolean isClosed) {
+        host.conversations = ImmutableList.of(new Conversation(PEER, stage, bytes, host.nanos(), isClosed));
+    }
+
+    private static Address traced(Address peer) {
+        return Address.of(peer.toString(), peer.port());
+    }
+
+    private static TraceEvent event(TraceEvent.Kind kind, Address node, Address peer, String reason) {
+        return new TraceEvent().set(kind, 0, node, peer, "message", 1, 2, reason);
+    }
+
+    private void watchPeers(boolean needsCaller, Address... peers) {
+        PeerWatch watch = new PeerWatch(new Member(ImmutableSet.copyOf(peers), needsCaller), host, NODES);
+        Stream.of(peers).forEach(peer -> watch.on(event(TraceEvent.Kind.SEND, SELF, traced(peer), "")));
+        watch.printTo((sentence, nanos) -> printed.add(sentence));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 9})
+    void areAbsentWhileAClientWaitsForTheNextRound(int seconds) {
+        converse(Stage.ACCEPTED, ByteString.empty(), false);
+        protocols.watch(() -> true);
+
+        host.pass(seconds);
+
+        assertEquals(List.of(), printed);
+        assertFalse(protocols.explained("no time", false).contains(FOREIGN));
+        assertTrue(protocols.explained("no time", true).contains(FOREIGN));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ACCEPTED, false, 1, false",
+        "CALLED, false, 1, true",
+        "CALLED, true, 0, false",
+        "CONNECTING, false, 1, false"
+    })
+    void reportALastingSilenceOnce(Stage stage, boolean isClosed, int reports, boolean isForeign) {
+        converse(stage, ByteString.empty(), isClosed);
+        protocols.watch(() -> true);
+
+        host.pass(60);
+
+        assertEquals(reports, printed.size());
+        assertEquals(isForeign, printed.toString().contains(FOREIGN));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callOnlyAProgramForeignThatWasNeverUnderstood(boolean wasUnderstood) {
+        converse(wasUnderstood ? Stage.HEARD : Stage.ACCEPTED, BYTES, true);
+        if (wasUnderstood) {
+            protocols.on(event(TraceEvent.Kind.DELIVER, SELF, traced(PEER), ""));
+        }
+
+        protocols.on(event(TraceEvent.Kind.DROP, traced(PEER), SELF, DropReason.MALFORMED.toString()));
+
+        assertEquals(wasUnderstood, printed.toString().contains("within a message"));
+        assertEquals(!wasUnderstood, printed.toString().contains(FOREIGN));
+        assertEquals(!wasUnderstood, protocols.explained("no block", true).contains(FOREIGN));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1, false, 60, 0, false",
+        "127.0.0.1, true, 7, 0, false",
+        "127.0.0.1, true, 60, 2, false",
+        "192.0.2.1, false, 60, 2, true"
+    })
+    void blameAFirewallOnlyIfRemotePeersNeverCallBack(
+            String ip, boolean needsCaller, int seconds, int sentences, boolean namesFirewall) {
+        Address peer = Address.of(ip, 8080);
+        host.contacts = new Contacts(ImmutableSet.of(peer), ImmutableMap.of(), false);
+        watchPeers(needsCaller, peer);
+
+        host.pass(seconds);
+
+        assertEquals(sentences, printed.size());
+        assertEquals(namesFirewall, printed.toString().contains("firewall"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void areAbsentIfARefusingPeerReturnsAtAnotherPort(boolean returns) {
+        Address restarted = Address.of("127.0.0.1", 8081);
+        host.contacts = new Contacts(
+                returns ? ImmutableSet.of(restarted) : ImmutableSet.of(),
+                ImmutableMap.of(PEER, DisconnectReason.REFUSED),
+                returns);
+        watchPeers(true, PEER, restarted);
+
+        host.pass(60);
+
+        assertEquals(returns, printed.isEmpty());
+    }
+
+    private static final class VirtualHost implements HostControl<Object> {
+        private final NavigableMap<Long, Runnable> tasks = new TreeMap<>();
+        private long now;
+        Contacts contacts = new Contacts(ImmutableSet.of(), ImmutableMap.of(), false);
+        ImmutableList<Conversation> conversations = ImmutableList.of();
+
+        void pass(int seconds) {
+            long end = now + Duration.ofSeconds(seconds).toNanos();
+            while (tasks.firstKey() <= end) {
+                now = tasks.firstKey();
+                tasks.pollFirstEntry().getValue().run();
+            }
+        }
+
+        @Override
+        public long nanos() {
+            return now;
+        }
+
+        @Override
+        public void at(long nanos, Runnable task) {
+            tasks.put(nanos, task);
+        }
+
+        @Override
+        public Contacts contacts() {
+            return contacts;
+        }
+
+        @Override
+        public ImmutableList<Conversation> conversations() {
+            return conversations;
+        }
+
+        @Override
+        public long carryOut(String node, Object step) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void follow(Script script) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean isUp(String node) {
+            return true;
+        }
+
+        @Override
+        public boolean isCrashed(String node) {
+            return false;
+        }
+
+        @Override
+        public boolean isIdle() {
+            return false;
+        }
+    }
+}
