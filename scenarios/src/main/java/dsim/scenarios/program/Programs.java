@@ -75,6 +75,12 @@ public interface Programs extends AutoCloseable {
     /** The text of a message, including the end that {@link Payload#text} leaves out, as far as its bytes can be read. */
     String wholeText(Payload message);
 
+    /** The writes of a program that end in a message: none in the first part of a split write, and the whole write in its rest. */
+    List<Payload> writesEndingIn(Payload message);
+
+    /** The working directory of a node, as the key {@code cwd} would name it. */
+    String cwd(String node);
+
     /**
      * Calls a checker after the run.
      *

@@ -82,7 +82,7 @@ final class ProgramRun implements TraceSink {
                 .orElse(Programs::open);
         try (Programs programs = provider.open(scenario)) {
             ProgramRun run = new ProgramRun(scenario, programs);
-            trail.ifPresent(recorder -> recorder.readWith(programs::wholeText));
+            trail.ifPresent(recorder -> recorder.readWith(programs::wholeText, programs::writesEndingIn));
             programs.starters(ImmutableList.copyOf(Iterables.filter(listeners, StepListener.class)))
                     .forEach(plan::program);
             Simulation simulation = plan.sink(run)

@@ -218,6 +218,12 @@ final class Complaint {
                         latestFirst.stream().filter(step -> step.is(Kind.START)).findFirst());
     }
 
+    /** Whether a program has run into its exception when a message arrived. */
+    boolean isFatal(Step message) {
+        return isException
+                && facts.stream().anyMatch(fact -> steps.trigger(fact).equals(Optional.of(message)));
+    }
+
     /** The step at which a fact became certain. For an operation, that is its answer. */
     Step completion(Step fact) {
         return Optional.ofNullable(operations.get(fact))

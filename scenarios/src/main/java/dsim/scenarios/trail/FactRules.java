@@ -15,6 +15,7 @@ import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,18 +49,43 @@ final class FactRules {
                 explain(fact, i * i * NEXT);
             }
         }
+        complaint.facts.stream()
+                .limit(1)
+                .filter(fact -> !complaint.isOmission)
+                .flatMap(fact -> steps.trigger(complaint.completion(fact)).stream())
+                .flatMap(answer -> steps.request(answer).stream())
+                .filter(request -> !complaint.nodes.contains(request.node()))
+                .forEach(this::showSource);
+    }
+
+    /** Follows the node that answered a request wrongly: proposes its last message with a quoted value, or else its rarest messages. */
+    private void showSource(Step request) {
+        List<Step> received = steps.before(request.node(), request)
+                .filter(step -> step.is(Kind.DELIVER))
+                .toList();
+        Optional<Step> carrier = received.stream()
+                .filter(step -> !values.isEmpty() && !lacksValues(step))
+                .findFirst();
+        ranking.propose(
+                LIKELY - NEXT,
+                carrier.map(Stream::of)
+                        .orElseGet(() -> ranking.varied(received.stream()).limit(2)));
     }
 
     /** Proposes what the node of a fact had just received and reported, and the requests that those messages answered. */
     private void explain(Step fact, int offset) {
         List<Step> inputs = steps.inputs(fact);
-        boolean isReaction = steps.trigger(fact).isPresent();
+        boolean isReaction =
+                steps.trigger(fact).filter(input -> !input.is(Kind.TIMER)).isPresent();
         ranking.propose(
                 (isReaction ? DIRECT : LIKELY + NEXT) + offset, inputs.stream().limit(1));
         ranking.propose(
                 (isReaction ? DIRECT + NEXT : POSSIBLE) + 2 * offset,
                 inputs.stream().skip(1));
-        ranking.propose(LIKELY + NEXT + offset, inputs.stream().limit(1).flatMap(steps::causes));
+        ranking.propose(LIKELY - NEXT + 2 * offset, steps.trigger(fact).flatMap(steps::request).stream());
+        ranking.propose(
+                (isReaction ? LIKELY + NEXT : BACKGROUND) + offset,
+                inputs.stream().limit(1).flatMap(steps::causes));
         ranking.propose(
                 POSSIBLE + offset,
                 inputs.stream().skip(1).flatMap(input -> steps.causes(input).limit(1)));

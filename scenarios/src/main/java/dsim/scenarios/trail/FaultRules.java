@@ -1,6 +1,5 @@
 package dsim.scenarios.trail;
 
-import static dsim.scenarios.trail.Ranking.BACKGROUND;
 import static dsim.scenarios.trail.Ranking.DIRECT;
 import static dsim.scenarios.trail.Ranking.LIKELY;
 import static dsim.scenarios.trail.Ranking.NEXT;
@@ -18,9 +17,6 @@ import java.util.stream.Stream;
 
 /** Proposes the faults, disturbed messages and changes of roles around the core of a trail. */
 final class FaultRules {
-
-    /** If a run has no more faults than this, as after shrinking, all of them are likely to matter. */
-    private static final int FEW_FAULTS = 3;
 
     private final Ranking ranking;
     private final Steps steps;
@@ -112,38 +108,16 @@ final class FaultRules {
         if (complaint.facts.isEmpty()) {
             ranking.propose(DIRECT, faults.all.stream());
         }
-        if (faults.all.size() <= FEW_FAULTS) {
-            faults.all.forEach(fault -> showEffect(fault, core));
-        }
+
         for (Step step : ranking.ranked()) {
             faults.causeOf(step)
                     .ifPresent(fault ->
                             ranking.propose(ranking.rankOf(step) + (complaint.isOmission ? NEXT : DIRECT), fault));
         }
-        ranking.ranked().stream().filter(step -> step.is(Kind.CRASH)).forEach(this::showLostState);
     }
 
-    /** Proposes a fault, the messages that it disturbed, and any repetition of the request that such a message answered. */
-    private void showEffect(Step fault, List<Step> core) {
-        ranking.propose(fault.is(Kind.FAULT) ? POSSIBLE - NEXT : LIKELY, fault);
-        List<Step> hit = ranking.varied(steps.messages.stream().filter(message -> Faults.hasDisturbed(fault, message)))
-                .limit(2)
-                .toList();
-        int rank = complaint.isOmission || Faults.hitsOneMessage(fault)
-                ? LIKELY - NEXT
-                : core.stream().anyMatch(step -> Faults.hasDisturbed(fault, step)) ? BACKGROUND : POSSIBLE - NEXT;
-        ranking.propose(rank, hit.stream());
-        hit.stream()
-                .limit(1)
-                .flatMap(message -> steps.trigger(message.origin).stream())
-                .filter(Step::isMessage)
-                .forEach(request -> ranking.propose(
-                        rank + NEXT,
-                        steps.at(request.node()).stream()
-                                .filter(step -> !step.isBefore(request)
-                                        && step.sender().equals(request.sender())
-                                        && step.subject().equals(request.subject()))
-                                .limit(2)));
+    void showLostStates() {
+        ranking.ranked().stream().filter(step -> step.is(Kind.CRASH)).forEach(this::showLostState);
     }
 
     /** Proposes what a node had saved when it crashed, what a power loss took from its files, and its first line afterwards. */

@@ -1,12 +1,15 @@
 package dsim.scenarios.trail;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
 import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
 import dsim.document.Numbers;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.network.DropReason;
+import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.MessageIdentity;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
@@ -39,13 +42,56 @@ final class Faults {
     /** The faults that were not over when the check failed, latest first. */
     Stream<Step> lasting() {
         return all.reverse().stream()
-                .filter(fault -> fault.subject() instanceof FaultReport.Line line
-                        ? !hitsOneMessage(fault)
-                                && line.entry()
-                                        .lasting()
-                                        .filter(time -> fault.atNanos() + time.toNanos() < failureNanos)
-                                        .isEmpty()
-                        : fault.end.isEmpty());
+                .filter(fault -> !hitsOneMessage(fault) && fault.end.isEmpty() && endOf(fault) >= failureNanos);
+    }
+
+    /** When a fault ended; {@link Long#MAX_VALUE} if it lasts. */
+    static long endOf(Step fault) {
+        if (fault.subject() instanceof FaultReport.Line line) {
+            return hitsOneMessage(fault)
+                    ? fault.atNanos()
+                    : line.entry()
+                            .lasting()
+                            .map(time -> fault.atNanos() + time.toNanos())
+                            .orElse(Long.MAX_VALUE);
+        }
+        return fault.end.map(TraceEvent::timeNanos).orElse(Long.MAX_VALUE);
+    }
+
+    ImmutableSortedSet<Long> beginsAndEnds() {
+        return ImmutableSortedSet.copyOf(all.stream()
+                .flatMap(fault -> Stream.of(fault.atNanos(), endOf(fault)))
+                .toList());
+    }
+
+    /** Whether a message has not arrived because a fault has lost its segment, which TCP is going to repeat. */
+    boolean isHeldByTcp(Step message) {
+        return message.subject() instanceof Payload
+                && causeOf(message)
+                        .filter(fault -> fault.subject() instanceof FaultReport.Line line
+                                && kindOf(line).dropsMessages())
+                        .isPresent();
+    }
+
+    /** Whether a message travels on a link that a fault affects, or comes from the node that a fault stops. */
+    static boolean isOnLinkOf(Step fault, Step message) {
+        return fault.subject() instanceof FaultReport.Line line
+                ? covers(line, message.sender(), message.receiver())
+                : fault.node().equals(message.sender());
+    }
+
+    /** Whether a fault has ended a connection, or has kept it from opening. */
+    private static boolean hasCutOff(Step fault, Step trouble) {
+        Address peer = trouble.event.peer();
+        if (trouble.atNanos() < fault.atNanos() || trouble.origin.atNanos() > endOf(fault)) {
+            return false;
+        }
+        if (fault.subject() instanceof FaultReport.Line line) {
+            boolean isSilence = List.<Object>of(Incident.UNANSWERED, Incident.ABANDONED, DisconnectReason.TIMED_OUT)
+                    .contains(trouble.subject());
+            return isSilence && (covers(line, trouble.node(), peer) || covers(line, peer, trouble.node()));
+        }
+        return fault.is(Kind.CRASH) && fault.node().equals(peer);
     }
 
     private static FaultKind kindOf(FaultReport.Line line) {
@@ -61,7 +107,7 @@ final class Faults {
         return (line.entry().fault().singleMessage().isPresent() ? line.firedAtNanos() : line.armedAtNanos()).orElse(0);
     }
 
-    /** The fault that has lost, delayed or duplicated a message; empty if the ordinary network did. */
+    /** The fault that has lost, delayed or duplicated a message, or has cut off a connection; empty if the ordinary network did. */
     Optional<Step> causeOf(Step message) {
         return all.reverse().stream()
                 .filter(fault -> hasDisturbed(fault, message))
@@ -69,6 +115,9 @@ final class Faults {
     }
 
     static boolean hasDisturbed(Step fault, Step message) {
+        if (message.is(Kind.DISCONNECT)) {
+            return hasCutOff(fault, message);
+        }
         long sentNanos = message.origin.atNanos();
         long endNanos = message.is(Kind.DELIVER)
                 ? message.atNanos()
@@ -76,16 +125,15 @@ final class Faults {
         if (!(hitsOneMessage(fault) ? message.isMessage() : message.isDisturbed()) || endNanos < fault.atNanos()) {
             return false;
         } else if (fault.subject() instanceof FaultReport.Line line) {
-            boolean isOver = hitsOneMessage(fault)
-                    ? sentNanos != fault.atNanos()
-                    : line.entry()
-                            .lasting()
-                            .filter(lasting -> sentNanos >= fault.atNanos() + lasting.toNanos())
-                            .isPresent();
-            return !isOver && (hitsOneMessage(fault) || canExplain(kindOf(line), message)) && covers(line, message);
+            boolean isHit = line.entry()
+                    .fault()
+                    .singleMessage()
+                    .map(single -> sentNanos == fault.atNanos() && single.type().equals(message.type()))
+                    .orElseGet(() -> sentNanos < endOf(fault) && canExplain(kindOf(line), message));
+            return isHit && covers(line, message.sender(), message.receiver());
         }
         return fault.node().equals(message.receiver())
-                && sentNanos <= fault.end.map(TraceEvent::timeNanos).orElse(Long.MAX_VALUE)
+                && sentNanos <= endOf(fault)
                 && (message.isLate
                         || (fault.is(Kind.CRASH)
                                 && (isLostBy(DropReason.DOWN, message) || isLostBy(DropReason.CLOSED, message))));
@@ -108,16 +156,12 @@ final class Faults {
         return message.isLost() && message.end.orElseThrow().reason().equals(reason.toString());
     }
 
-    private static boolean covers(FaultReport.Line line, Step message) {
-        Address from = message.sender();
-        Address to = message.receiver();
+    private static boolean covers(FaultReport.Line line, Address from, Address to) {
         Fault fault = line.entry().fault();
         List<ImmutableList<Address>> parts = line.parts();
         if (fault.singleMessage().isPresent()) {
             MessageIdentity single = fault.singleMessage().orElseThrow();
-            return single.from().equals(from)
-                    && single.to().equals(to)
-                    && single.type().equals(message.type());
+            return single.from().equals(from) && single.to().equals(to);
         } else if (fault instanceof Fault.OfLinks links && parts.size() == 2) {
             return (parts.get(0).contains(from) && parts.get(1).contains(to))
                     || (links.bothWays()

@@ -27,7 +27,11 @@ final class MessageText {
     private static final int WORD_MAX = 48;
     private static final Pattern RECORD = Pattern.compile("\\b[A-Z]\\w*\\[");
     private static final Pattern KEY = Pattern.compile("[\"']([^\"' ]+)[\"']: ?");
-    private static final Pattern QUOTED_WORD = Pattern.compile("[\"']([^\"' ,=]+)[\"']");
+
+    /** A string that needs no quotes, because nobody would take it for a number or another literal. */
+    private static final Pattern QUOTED_WORD = Pattern.compile(
+            "[\"'](?!(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|[Tt]rue|[Ff]alse|null|None)[\"'])([^\"' ,=]+)[\"']");
+
     private static final Pattern COMMA_BEFORE_FIELD = Pattern.compile(", ?(\\w+=)");
 
     private final TrailRecorder recorder;
@@ -39,11 +43,6 @@ final class MessageText {
         this.readable = readable;
     }
 
-    /** Whether a message is the second part of a write that TCP has split. */
-    static boolean isRestOfWrite(Object message) {
-        return message instanceof Payload payload && payload.type().equals("Continued");
-    }
-
     /** The text of a step's subject. For a message, it includes the type. */
     String of(Step step) {
         return contents.computeIfAbsent(step, this::read);
@@ -51,11 +50,7 @@ final class MessageText {
 
     private String read(Step step) {
         if (step.subject() instanceof Payload payload) {
-            boolean isPart = step.origin.isSplit || isRestOfWrite(payload);
-            byte[] bytes = payload.bytes().toByteArray();
-            return isPart && !isUnreadable(payload)
-                    ? "'" + payload.text() + (bytes.length > 0 && bytes[bytes.length - 1] == '\n' ? "\\n'" : "'")
-                    : ofProgram(payload);
+            return step.isFirstPart ? ofPart(payload) : ofProgram(payload);
         } else if (step.subject() instanceof ProgramObservation.Output output) {
             return output.shown().replace('\t', ' ').strip();
         }
@@ -70,6 +65,14 @@ final class MessageText {
         return step.isMessage() && !Ascii.toLowerCase(text).startsWith(Ascii.toLowerCase(step.type()))
                 ? step.type() + " " + text
                 : text;
+    }
+
+    /** Quotes a part of a split write. */
+    static String ofPart(Payload part) {
+        byte[] bytes = part.bytes().toByteArray();
+        return isUnreadable(part)
+                ? Numbers.counted(bytes.length, "byte")
+                : "'" + part.text() + (bytes[bytes.length - 1] == '\n' ? "\\n'" : "'");
     }
 
     private String ofProgram(Payload payload) {

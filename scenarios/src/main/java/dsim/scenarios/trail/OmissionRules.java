@@ -68,11 +68,7 @@ final class OmissionRules {
                 rank + LIKELY, ranking.varied(Lists.reverse(sent).stream()).limit(2));
         ranking.propose(
                 rank + DIRECT,
-                Steps.firstOfEach(
-                                later.stream()
-                                        .filter(step -> (step.is(Kind.TIMER) && step.atNanos() > since)
-                                                || step.is(Kind.DISCONNECT)),
-                                Step::type)
+                Steps.firstOfEach(later.stream().filter(step -> step.is(Kind.DISCONNECT)), Step::type)
                         .limit(2));
         ranking.propose(
                 rank + DIRECT,

@@ -66,18 +66,16 @@ final class QuotedValues {
                 ? by.decision()
                 : fact.subject() instanceof Property.DeliveredBy by ? by.delivery() : fact.subject();
         if (operation != null) {
-            return Words.of(operation.value().orElse(""));
+            return wordsOf(operation.value().orElse(""));
         } else if (subject instanceof Property.Decided decided) {
             List<String> key = Words.of(decided.key());
-            return key.isEmpty() || !areDecisionsGeneric()
-                    ? Words.of(decided.value())
-                    : List.of(Iterables.getLast(key));
+            return key.isEmpty() || !areDecisionsGeneric() ? wordsOf(decided.value()) : List.of(Iterables.getLast(key));
         } else if (subject instanceof Property.Delivered delivered) {
-            return Words.of(delivered.message());
+            return wordsOf(delivered.message());
         } else if (subject instanceof Property.HasState state) {
             return Words.of(state.value());
         } else if (subject instanceof Property.Issued issued) {
-            return Words.of(issued.value());
+            return wordsOf(issued.value());
         } else if (subject instanceof Property.Elected elected) {
             return Words.of(elected.term());
         }
@@ -85,6 +83,15 @@ final class QuotedValues {
                 .filter(word -> !(subject instanceof Property.Event) && Words.contains(texts.of(fact), word))
                 .filter(word -> !complaint.isOmission || !Words.isNumber(word))
                 .toList();
+    }
+
+    /** A value such as {@code 6001:msg8} stays whole if messages carry it so, since each of its parts occurs in other values too. */
+    private List<String> wordsOf(String value) {
+        List<String> words = Words.of(value);
+        boolean isCarried = words.size() > 1
+                && CharMatcher.anyOf(" ,").matchesNoneOf(value)
+                && steps.messages.stream().anyMatch(message -> Words.contains(texts.of(message), value));
+        return isCarried ? List.of(value) : words;
     }
 
     /** Whether a quoted value, such as {@code commit}, was also decided for another key. Then the key says more than the value. */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.network.DropReason;
 import dsim.trace.TraceEvent.Kind;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,19 +32,25 @@ final class Ranking {
 
     private final Steps steps;
     private final Complaint complaint;
+    private final OtherKeys otherKeys;
 
     /** The nodes of the complaint, and the nodes whose messages have triggered its facts. */
     private final Set<Address> central = new HashSet<>();
 
+    /** The inputs to which the nodes have reacted with the facts. */
+    private final List<Step> triggers = new ArrayList<>();
+
     private final Map<Step, Integer> ranks = new LinkedHashMap<>();
 
-    Ranking(Steps steps, Complaint complaint) {
+    Ranking(Steps steps, Complaint complaint, OtherKeys otherKeys) {
         this.steps = steps;
         this.complaint = complaint;
+        this.otherKeys = otherKeys;
 
         central.addAll(complaint.nodes);
         complaint.facts.forEach(
-                fact -> steps.trigger(complaint.completion(fact)).ifPresent(input -> central.add(input.sender())));
+                fact -> steps.trigger(complaint.completion(fact)).ifPresent(triggers::add));
+        triggers.forEach(input -> central.add(input.sender()));
     }
 
     /** The steps proposed so far that are likely to be shown. Later rules add what surrounds them. */
@@ -84,13 +91,20 @@ final class Ranking {
         }
     }
 
-    /** A restart is told with its crash. What follows the wrong step, and what is sent to a node that does not exist, explains nothing. */
-    private boolean isInformative(Step step) {
+    /**
+     * A restart is told with its crash, and a timer shows in what its node does next. Other keys, messages after the wrong step, and
+     * messages to a node that does not exist explain nothing.
+     */
+    boolean isInformative(Step step) {
         boolean isAfterwards = !complaint.isOmission
                 && step.is(Kind.SEND)
                 && !step.isDisturbed()
                 && complaint.facts.stream().allMatch(fact -> fact.isBefore(step));
-        return !step.is(Kind.START) && !isAfterwards && !Faults.isLostBy(DropReason.NO_SUCH_NODE, step);
+        return !step.is(Kind.START)
+                && !step.is(Kind.TIMER)
+                && !isAfterwards
+                && !Faults.isLostBy(DropReason.NO_SUCH_NODE, step)
+                && (!otherKeys.include(step) || triggers.contains(step));
     }
 
     /** Messages between the central nodes come first, then messages to these nodes, and then messages from them. */

@@ -1,7 +1,9 @@
 package dsim.scenarios.trail;
 
 import dsim.actor.Address;
+import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.MessageTypes;
+import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.Comparator;
@@ -22,7 +24,7 @@ final class Step {
     /** The position of the event in the run. */
     final long index;
 
-    /** The sending of a message that has arrived; otherwise this step. */
+    /** The sending of a message that has arrived, or the step with which the trouble of a connection began; otherwise this step. */
     Step origin = this;
 
     /** The event that ended this step: the loss of a message, the restart after a crash, or the end of a pause. */
@@ -36,12 +38,39 @@ final class Step {
 
     boolean isRepetition;
 
-    /** Whether this sending is the first part of a write that TCP has split. */
-    boolean isSplit;
+    /** How many of the repetitions followed before the next fault began or ended. */
+    int repetitionsInPhase;
+
+    /** How often a fault had begun or ended before this message. Messages of different phases never share a row. */
+    int phase;
+
+    /** Whether this message is only the first part of a write that TCP has split. */
+    boolean isFirstPart;
+
+    /** The second part, if this message is a whole write that TCP has split. */
+    Optional<Payload> rest = Optional.empty();
 
     Step(TraceEvent event, long index) {
         this.event = event;
         this.index = index;
+    }
+
+    /** This step of the second part of a write, with the whole write as its message. */
+    Step asRestOf(Payload write) {
+        Step whole = new Step(
+                new TraceEvent()
+                        .set(
+                                event.kind(),
+                                atNanos(),
+                                node(),
+                                event.peer(),
+                                write,
+                                event.message(),
+                                event.bytes(),
+                                event.reason()),
+                index);
+        whole.rest = Optional.of((Payload) subject());
+        return whole;
     }
 
     long atNanos() {
@@ -84,7 +113,11 @@ final class Step {
 
     /** Whether a node reacts to this step. */
     boolean isInput() {
-        return is(Kind.DELIVER) || is(Kind.TIMER) || is(Kind.ACTION) || is(Kind.DISCONNECT) || is(Kind.START);
+        return is(Kind.DELIVER)
+                || is(Kind.TIMER)
+                || is(Kind.ACTION)
+                || (is(Kind.DISCONNECT) && subject() != Incident.UNANSWERED)
+                || is(Kind.START);
     }
 
     Address sender() {

@@ -12,6 +12,7 @@ import dsim.fault.FaultReport;
 import dsim.network.DropReason;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.WatchRule;
+import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class StepText {
     private static final int CONTENT_MIN = 30;
 
     private final FailedRun run;
+    private final Faults faults;
     private final Complaint complaint;
     private final MessageText texts;
     private final List<String> values;
@@ -36,8 +38,15 @@ final class StepText {
     private final SenderFields senderFields;
     private final Map<Step, String> narration = new HashMap<>();
 
-    StepText(FailedRun run, List<Step> recorded, Complaint complaint, MessageText texts, List<String> values) {
+    StepText(
+            FailedRun run,
+            List<Step> recorded,
+            Faults faults,
+            Complaint complaint,
+            MessageText texts,
+            List<String> values) {
         this.run = run;
+        this.faults = faults;
         this.complaint = complaint;
         this.texts = texts;
         this.values = values;
@@ -53,7 +62,9 @@ final class StepText {
                 .collect(ImmutableSet.toImmutableSet());
         Function<TraceEvent, Optional<String>> narrator = algorithm.narrator();
         for (Step step : recorded) {
-            if (nodes.contains(step.node()) && step.atNanos() <= run.failure().atNanos()) {
+            if (nodes.contains(step.node())
+                    && !(step.subject() instanceof Incident)
+                    && step.atNanos() <= run.failure().atNanos()) {
                 try {
                     narrator.apply(step.event)
                             .filter(any -> step.is(Kind.OBSERVATION))
@@ -70,7 +81,7 @@ final class StepText {
         return Numbers.grouped(nanos / 1e9, 3) + "\u00a0s";
     }
 
-    /** Whether a step can join a row: a crash that is like the others, or an equal message with the same sender or receiver. */
+    /** Whether a step can join a row: a crash that is like the others, or an equal message at that time, from or to the same node. */
     boolean fitsInto(List<Step> row, Step next) {
         Step first = row.get(0);
         if (first.is(Kind.CRASH) && next.is(Kind.CRASH)) {
@@ -78,6 +89,8 @@ final class StepText {
         }
         return first.isMessage()
                 && next.isMessage()
+                && first.phase == next.phase
+                && time(first.atNanos()).equals(time(next.atNanos()))
                 && texts.of(first).equals(texts.of(next))
                 && fate(first).equals(fate(next))
                 && (row.stream()
@@ -123,24 +136,36 @@ final class StepText {
 
     /** If something did not happen, it matters which messages the nodes keep repeating. */
     private boolean countsRepetitions(Step message) {
-        return complaint.isOmission && values.isEmpty() && message.repetitions > 1;
+        return complaint.isOmission && values.isEmpty() && message.repetitionsInPhase > 1;
+    }
+
+    /** Whether a step is a printed line that only repeats a message of its node. */
+    boolean isEcho(Step step, Step shown) {
+        return step.subject() instanceof ProgramObservation.Output
+                && !complaint.facts.contains(step)
+                && shown.isMessage()
+                && (step.coincidesWith(shown) || step.coincidesWith(shown.origin))
+                && Words.areAllIn(texts.of(step), texts.of(shown));
     }
 
     /** Whether two messages belong to the same series of repetitions, for which one row is enough. */
     boolean areOneSeries(Step one, Step other) {
         return countsRepetitions(one)
                 && countsRepetitions(other)
+                && one.phase == other.phase
                 && one.channel().equals(other.channel())
                 && one.subject().equals(other.subject());
     }
 
     private String fate(Step message) {
         List<String> notes = new ArrayList<>();
-        if (message.origin.isSplit) {
+        if (message.isFirstPart) {
             notes.add("first part of a split write");
-        } else if (MessageText.isRestOfWrite(message.subject())) {
-            notes.add("rest of a split write");
         }
+        message.rest.ifPresent(rest -> notes.add(
+                complaint.isFatal(message)
+                        ? "split before " + Ascii.truncate(MessageText.ofPart(rest), CONTENT_MIN, "...'")
+                        : "split"));
         if (message.isDuplicate) {
             notes.add("duplicate");
         }
@@ -152,12 +177,12 @@ final class StepText {
                             ? "receiver down" + (crashesUnderWay(message) ? " on arrival" : "")
                             : message.end.orElseThrow().reason()));
         } else if (message.is(Kind.SEND)) {
-            notes.add("still on its way");
+            notes.add(faults.isHeldByTcp(message) ? "TCP waits to repeat it" : "still on its way");
         } else if (message.isLate) {
             notes.add("sent " + Numbers.seconds((message.atNanos() - message.origin.atNanos()) / 1e9) + " ago");
         }
         if (countsRepetitions(message)) {
-            notes.add(Numbers.grouped(message.repetitions) + " more follow");
+            notes.add(Numbers.grouped(message.repetitionsInPhase) + " more follow");
         }
         return notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")";
     }
@@ -182,17 +207,31 @@ final class StepText {
             case PAUSE -> node + " pauses" + end.map(at -> " until " + at).orElse("");
             case START -> node + " starts";
             case PERSIST -> node + " has last saved: " + texts.of(step);
-            case TIMER -> node + "'s timer fires: " + texts.of(step);
+
             case ACTION -> node + " gets a request: " + texts.of(step);
-            case DISCONNECT ->
-                node + "'s connection to " + step.event.peer().host() + " ends ("
-                        + Ascii.toLowerCase(step.event.reason()).replace('_', ' ') + ")";
+            case DISCONNECT -> connection(step);
             default ->
                 predicate(step)
                         .map(words -> node + " " + words)
                         .or(() -> Optional.ofNullable(narration.get(step)))
                         .orElseGet(() -> node + " reports " + texts.of(step));
         };
+    }
+
+    private static String connection(Step step) {
+        String node = step.node().host();
+        String peer = step.event.peer().host();
+        if (step.subject() instanceof Incident incident) {
+            return switch (incident) {
+                case UNANSWERED -> node + " tries to connect to " + peer + ", and gets no answer";
+                case ABANDONED ->
+                    node + " gives up connecting to " + peer
+                            + (step.origin == step ? "" : " (no answer since " + time(step.origin.atNanos()) + ")");
+                case PEER_GONE -> node + "'s connection to " + peer + " ends (closed)";
+            };
+        }
+        return node + "'s connection to " + peer + " ends ("
+                + Ascii.toLowerCase(step.event.reason()).replace('_', ' ') + ")";
     }
 
     /** The words after the name of the node, for the observations that dsim itself defines. */

@@ -4,11 +4,13 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.Collections;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -63,23 +66,21 @@ final class Steps {
                 Step::sender);
         messages.forEach(message -> types.add(message.type()));
         markLateMessages(failureNanos);
-        countRepetitions();
     }
 
-    /** Joins the events of each message, crash and pause into one step. */
+    /** Joins the events of each message, attempt to connect, crash and pause into one step. */
     private static ImmutableList<Step> joined(List<Step> recorded) {
         Set<Step> steps = new LinkedHashSet<>();
         Map<Long, Step> sendings = new HashMap<>();
-        Map<Address, Step> lastSendings = new HashMap<>();
+
         Map<Address, Step> outages = new HashMap<>();
+        Map<Address, Step> lastEnds = new HashMap<>();
+        Map<List<Address>, Step> attempts = new HashMap<>();
         for (Step step : recorded) {
             Step sending = sendings.get(step.event.message());
             if (step.is(Kind.SEND)) {
                 sendings.put(step.event.message(), step);
-                Step previous = lastSendings.put(step.node(), step);
-                if (previous != null && MessageText.isRestOfWrite(step.subject())) {
-                    previous.isSplit = true;
-                }
+
             } else if (step.is(Kind.DELIVER) && sending != null) {
                 step.origin = sending;
                 step.isDuplicate = !steps.remove(sending) && step.subject().equals(sending.subject());
@@ -87,9 +88,20 @@ final class Steps {
                 sending.end = Optional.of(step.event);
             } else if (step.is(Kind.CRASH) || step.is(Kind.PAUSE)) {
                 outages.put(step.node(), step);
+            } else if (step.subject() == Incident.UNANSWERED) {
+                attempts.put(List.of(step.node(), step.event.peer()), step);
+            } else if (step.subject() == Incident.ABANDONED) {
+                step.origin =
+                        Objects.requireNonNullElse(attempts.remove(List.of(step.node(), step.event.peer())), step);
+                steps.remove(step.origin);
+            } else if (step.subject() == Incident.PEER_GONE) {
+                step.origin = lastEnds.getOrDefault(step.event.peer(), step);
             } else if (step.is(Kind.START) || step.is(Kind.RESUME)) {
                 Optional.ofNullable(outages.remove(step.node()))
                         .ifPresent(outage -> outage.end = Optional.of(step.event));
+            }
+            if (step.is(Kind.CRASH) || step.subject() instanceof ProgramObservation.Exited) {
+                lastEnds.put(step.node(), step);
             }
             if (!step.is(Kind.DROP) && !step.is(Kind.RESUME)) {
                 steps.add(step);
@@ -111,12 +123,19 @@ final class Steps {
         }
     }
 
-    private void countRepetitions() {
+    /**
+     * Counts how often each message is repeated.
+     *
+     * @param faultNanos the times at which faults began or ended
+     */
+    void countRepetitions(ImmutableSortedSet<Long> faultNanos) {
         Map<List<Object>, Step> next = new HashMap<>();
         for (Step message : messages.reverse()) {
+            message.phase = faultNanos.headSet(message.atNanos(), true).size();
             Step later = message.isDuplicate ? null : next.put(List.of(message.channel(), message.subject()), message);
             if (later != null) {
                 message.repetitions = later.repetitions + 1;
+                message.repetitionsInPhase = later.phase == message.phase ? later.repetitionsInPhase + 1 : 0;
                 later.isRepetition = true;
             }
         }
@@ -160,6 +179,14 @@ final class Steps {
                         || interruption(input).isPresent());
     }
 
+    /** The request to which a message is the answer; empty if its sender did not react to a message from its receiver. */
+    Optional<Step> request(Step answer) {
+        return trigger(answer.origin)
+                .filter(input -> answer.isMessage()
+                        && input.isMessage()
+                        && input.sender().equals(answer.receiver()));
+    }
+
     /** The last thread switch at the node and instant of a step, after that step. It may have held up the program's reaction. */
     Optional<Step> interruption(Step step) {
         return at(step.node()).reverse().stream()
@@ -175,7 +202,7 @@ final class Steps {
      */
     List<Step> inputs(Step step) {
         List<Step> earlier = before(step.node(), step)
-                .filter(Step::isInput)
+                .filter(each -> each.isInput() && !each.is(Kind.TIMER))
                 .limit(4 * INPUTS_MAX)
                 .toList();
         if (earlier.isEmpty() || !earlier.get(0).isMessage()) {

@@ -25,7 +25,7 @@ public final class Trail {
     private static final int LONG_MESSAGES = 5;
 
     /** The last lines of a short trail are used only for rows that are likely to matter. */
-    private static final int RESERVED_LINES = 3;
+    private static final int RESERVED_LINES = 5;
 
     /** A listener of a run that also wants the trail, if the run fails. */
     public interface Listener {
@@ -58,15 +58,16 @@ public final class Trail {
 
     /** Finds the trail among the events that a recorder has kept. */
     public Trail(TrailRecorder recorder, FailedRun run) {
-        List<Step> recorded = recorder.steps();
+        List<Step> recorded = recorder.steps(run.failure());
         MessageText texts = new MessageText(recorder, run.readable());
         operations = recorder.operationsQuotedBy(run.failure());
         steps = new Steps(recorded, run);
         complaint = new Complaint(run, steps, texts, operations);
         faults = new Faults(run, steps);
+        steps.countRepetitions(faults.beginsAndEnds());
         List<String> values = QuotedValues.of(complaint, steps, texts);
-        text = new StepText(run, recorded, complaint, texts, values);
-        ranking = new Ranking(steps, complaint);
+        text = new StepText(run, recorded, faults, complaint, texts, values);
+        ranking = new Ranking(steps, complaint, new OtherKeys(steps, complaint, texts, values));
         applyRules(texts, values, run.promotions());
     }
 
@@ -83,6 +84,8 @@ public final class Trail {
         ofFaults.showDisturbances(core);
         ofFaults.showRoles(core, promotions);
         ofFaults.showFaults(core);
+        new EffectRules(ranking, steps, faults).showEffects();
+        ofFaults.showLostStates();
         ofFacts.showRemarks(core);
         ofFacts.showReactions();
     }
@@ -146,6 +149,9 @@ public final class Trail {
         List<List<Step>> groups = new ArrayList<>();
         for (Step step :
                 ImmutableList.sortedCopyOf(Step.IN_ORDER.thenComparing(each -> each.is(Kind.PERSIST)), chosen)) {
+            if (chosen.stream().anyMatch(message -> text.isEcho(step, message))) {
+                continue;
+            }
             if (groups.isEmpty() || !text.fitsInto(groups.get(groups.size() - 1), step)) {
                 groups.add(new ArrayList<>());
             }

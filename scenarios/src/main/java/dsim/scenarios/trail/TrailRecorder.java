@@ -7,10 +7,10 @@ import dsim.check.Operation;
 import dsim.check.Verdict;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
+import dsim.sim.socket.ConnectionSink;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
-import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * <p>Keeping every message slows a run of actors down by about a quarter. So the recorder gives up on the messages of a very long run
  * of actors. If such a run fails, the caller may repeat it with the recorder {@link #until}.
  */
-public final class TrailRecorder implements TraceSink {
+public final class TrailRecorder implements ConnectionSink {
 
     private static final int EVENTS_BETWEEN_POLLS = 1024;
     private static final int EVENTS_OF_ACTORS_MAX = 250_000;
@@ -44,6 +44,7 @@ public final class TrailRecorder implements TraceSink {
     private final EventRing changes = new EventRing();
     private final Map<Address, Object> persisted = new HashMap<>();
     private Function<Payload, String> reader = Payload::text;
+    private Function<Payload, List<Payload>> writes = List::of;
     private boolean isAfterFailure;
     private boolean hasGivenUp;
     private long eventsMax;
@@ -80,9 +81,10 @@ public final class TrailRecorder implements TraceSink {
                                 .isPresent());
     }
 
-    /** Sets the function that reads the whole text of a program's message, since its events contain only the beginning. */
-    public void readWith(Function<Payload, String> wholeText) {
+    /** Sets the functions that restore a program's message, since an event may contain only a shortened text or a part of a write. */
+    public void readWith(Function<Payload, String> wholeText, Function<Payload, List<Payload>> writesEndingIn) {
         reader = wholeText;
+        writes = writesEndingIn;
     }
 
     @Override
@@ -120,6 +122,11 @@ public final class TrailRecorder implements TraceSink {
         keepTraffic(drop);
     }
 
+    @Override
+    public void onIncident(long timeNanos, Address node, Address peer, Incident incident) {
+        keepTraffic(new TraceEvent().set(Kind.DISCONNECT, timeNanos, node, peer, incident, 0, 0, incident.name()));
+    }
+
     private void keepTraffic(TraceEvent event) {
         if (!hasGivenUp) {
             keep(traffic, event);
@@ -142,11 +149,12 @@ public final class TrailRecorder implements TraceSink {
         return false;
     }
 
-    /** A step for each kept event, oldest first. */
-    List<Step> steps() {
-        return Stream.concat(changes.steps(), traffic.steps())
-                .sorted(Step.IN_ORDER)
-                .toList();
+    /** A step for each kept event, oldest first. The parts of a split write are joined, unless a part has caused the failure. */
+    List<Step> steps(Verdict failure) {
+        return new SplitWrites(writes, failure)
+                .joined(Stream.concat(changes.steps(), traffic.steps())
+                        .sorted(Step.IN_ORDER)
+                        .toList());
     }
 
     List<QuotedOperation> operationsQuotedBy(Verdict failure) {

@@ -56,19 +56,24 @@ final class ValueRules {
         carriers.stream()
                 .map(message -> message.origin)
                 .min(Step.IN_ORDER)
-                .filter(first -> steps.trigger(first).isPresent())
+                .filter(first -> steps.trigger(first).filter(Step::isMessage).isPresent())
                 .ifPresent(first -> ranking.propose(
                         value.equals(values.get(0)) && complaint.operations.isEmpty() ? LIKELY - NEXT : POSSIBLE,
                         steps.inputs(first).stream().filter(Step::isMessage)));
     }
 
-    /** Proposes the next messages of the same type to and from the node at which a value has stopped spreading. */
+    /** At the node where a value has stopped spreading, proposes what overtook the value, and the next messages of its type. */
     private void showDeadEnd(Step last) {
         Predicate<Step> isNext = step -> step.isMessage()
                 && last.isBefore(step)
                 && step.type().equals(last.type())
                 && !step.subject().equals(last.subject());
         ranking.propose(LIKELY, last);
+        ranking.propose(
+                LIKELY,
+                steps.before(last.node(), last)
+                        .filter(step -> step.is(Kind.DELIVER) && last.origin.isBefore(step.origin))
+                        .limit(1));
         ranking.propose(
                 LIKELY + NEXT, steps.at(last.node()).stream().filter(isNext).limit(1));
         ranking.propose(

@@ -1,5 +1,6 @@
 package dsim.scenarios.trail;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import java.util.List;
@@ -25,6 +26,14 @@ final class Words {
 
     static boolean hasDigit(String word) {
         return DIGIT.matchesAnyOf(word);
+    }
+
+    /** Whether a line uses only the words of a message, perhaps in another case or with an ending, as in {@code Registered}. */
+    static boolean areAllIn(String line, String message) {
+        List<String> known = of(Ascii.toLowerCase(message));
+        return of(Ascii.toLowerCase(line)).stream()
+                .allMatch(word ->
+                        known.stream().anyMatch(stem -> hasDigit(word) ? word.equals(stem) : word.startsWith(stem)));
     }
 
     /** Whether a text contains a value as a whole word, so that {@code v1} is not found in {@code v14}. */

@@ -50,6 +50,9 @@ public interface Kernel {
     /** Counts a segment that is repeated. */
     void onRetransmission();
 
+    /** Tells each {@link ConnectionSink} of a trouble of a connection. */
+    void report(Address node, Address peer, ConnectionSink.Incident incident);
+
     /** Traces what happens to a message after it was sent. */
     void trace(TraceEvent.Kind kind, Packet packet, String reason);
 

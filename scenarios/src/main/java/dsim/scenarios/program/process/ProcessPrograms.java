@@ -145,6 +145,28 @@ public final class ProcessPrograms implements Programs {
     }
 
     @Override
+    public List<Payload> writesEndingIn(Payload message) {
+        return run.traffic().writesEndingIn(message);
+    }
+
+    @Override
+    public String cwd(String name) {
+        ProgramNode node = nodes.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        try {
+            String path = Path.of(node.config().folder())
+                    .toRealPath()
+                    .relativize(node.launcher().cwd(node))
+                    .toString();
+            return path.isEmpty() ? "." : path;
+        } catch (IOException e) {
+            throw new ProgramException("the working directory of " + name + " is gone: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
     public String wholeText(Payload message) {
         String shown = message.text();
         if (!shown.endsWith("...")) {

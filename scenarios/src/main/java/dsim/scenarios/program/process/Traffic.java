@@ -95,6 +95,11 @@ final class Traffic implements PacketSink {
         writes.put(payload, ofProgram);
     }
 
+    /** The writes of the program that end in a payload: none in the first part of a split write, and several after a merge. */
+    List<Payload> writesEndingIn(Payload payload) {
+        return writes.getOrDefault(payload, List.of(payload));
+    }
+
     /** Keeps the text of a payload whose bytes have none, such as a serialized object. */
     void describe(Payload payload, Supplier<Content> content) {
         descriptions.put(payload, content);
