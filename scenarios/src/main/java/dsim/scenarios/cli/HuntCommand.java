@@ -24,10 +24,12 @@ import dsim.scenarios.hunt.Diagnosis;
 import dsim.scenarios.hunt.FaultWindow;
 import dsim.scenarios.hunt.Hunt;
 import dsim.scenarios.hunt.HuntReport;
+import dsim.scenarios.hunt.IdleRuleWarnings;
 import dsim.scenarios.hunt.RelevantVariations;
 import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.hunt.SeedSearch;
 import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.hunt.Variations;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
@@ -180,10 +182,13 @@ final class HuntCommand implements Callable<Integer> {
                 "hunt-" + scenario.name() + "-" + first.seed(),
                 Shrinker.found(draft, first, "hunt"),
                 result.failures().values().asList().get(0)));
-        Optional<Shrinker.Failing> repeated = failing.flatMap(first -> stages.call(
-                        () -> "repeating seed " + first.seed(), () -> Shrinker.repeated(draft, first, "hunt")))
-                .flatMap(Function.identity());
         RelevantVariations relevant = new RelevantVariations();
+        IdleRuleWarnings idleRules = new IdleRuleWarnings();
+        Optional<Shrinker.Failing> repeated = failing.flatMap(first -> stages.call(
+                        () -> "repeating seed " + first.seed(),
+                        () -> Shrinker.repeated(draft, first, "hunt", relevant, idleRules)))
+                .flatMap(Function.identity());
+
         Optional<String> difference = stages.call(
                         () -> "repeating seeds",
                         () -> Repetition.difference(
@@ -212,8 +217,10 @@ final class HuntCommand implements Callable<Integer> {
         diagnosis.map(Diagnosis::sections).ifPresent(sections::addAll);
         Document document = new HuntReport(
                         result,
-                        Stream.of(difference, miss, shortLatency(draft, result))
-                                .flatMap(Optional::stream)
+                        Stream.concat(
+                                        Stream.of(difference, miss, shortLatency(draft, result))
+                                                .flatMap(Optional::stream),
+                                        idleRules.notIn(result))
                                 .collect(ImmutableList.toImmutableList()),
                         result.runs() > 0 ? SwitchScopes.of(scenario) : ImmutableList.of(),
                         relevant.contains(Variation.SWITCHES),
@@ -225,10 +232,15 @@ final class HuntCommand implements Callable<Integer> {
         if (isClean && document.status() == Status.PASS && !scenario.hasStorm()) {
             next.add(console.call().with(SearchOptions.withStorm(arguments)));
         }
-        diagnosis
-                .map(Diagnosis::otherKinds)
-                .filter(kinds -> !kinds.isEmpty())
-                .ifPresent(kinds -> next.add(console.call().with(search.withKinds(arguments, kinds))));
+        Optional<ImmutableList<String>> pastWrites = found.flatMap(FailureFiles.Found::smallest)
+                .filter(smallest -> relevant.contains(Variation.WRITES) && Variations.changesWrites(smallest))
+                .map(any -> SearchOptions.withSettings(arguments, Variations.wholeWrites(scenario)));
+        pastWrites
+                .or(() -> diagnosis
+                        .map(Diagnosis::otherKinds)
+                        .filter(kinds -> !kinds.isEmpty())
+                        .map(kinds -> search.withKinds(arguments, kinds)))
+                .ifPresent(pastFailure -> next.add(console.call().with(pastFailure)));
         return document.withNext(next);
     }
 

@@ -12,6 +12,7 @@ import dsim.scenarios.hunt.Variations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that say what the seeds of a hunt draw. */
@@ -83,6 +84,13 @@ final class SearchOptions {
         return storm && faults.filter(spec -> spec.contains(":")).isEmpty()
                 ? with(without(kept, "--faults", ""), "--faults", list)
                 : with(kept, "--set", "chaos.kinds=[" + list + "]");
+    }
+
+    /** The arguments of this command again, with further arguments of {@code --set}. */
+    static ImmutableList<String> withSettings(List<String> arguments, List<String> settings) {
+        return with(
+                arguments,
+                settings.stream().flatMap(each -> Stream.of("--set", each)).toArray(String[]::new));
     }
 
     private static ImmutableList<String> with(List<String> arguments, String... more) {

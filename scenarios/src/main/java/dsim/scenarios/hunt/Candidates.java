@@ -82,12 +82,18 @@ final class Candidates {
             return false;
         }
         runs++;
-        Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events))
+        Optional<Failing> same = tried(candidate, scenario -> ScenarioRun.of(scenario, events, cause.budget()))
                 .flatMap(RunExecutor::complete)
                 .flatMap(result -> wanted.movedTo(position)
                         .in(result)
                         .map(failure -> new Failing(
-                                candidate, result, failure, best.plannedFaults(), best.habits(), best.needed())))
+                                candidate,
+                                result,
+                                failure,
+                                best.original(),
+                                best.plannedFaults(),
+                                best.habits(),
+                                best.needed())))
                 .filter(failing -> !PermanentFaults.areAddedBy(failing.result(), best.result()))
                 .filter(failing -> !isTolerated
                         || BrokenAssumptions.of(failing.result(), failing.failure())

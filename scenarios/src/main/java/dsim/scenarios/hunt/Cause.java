@@ -10,6 +10,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.watch.Prints;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.yaml.FlowText;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Keeps the cause of a failure while its scenario shrinks. A scenario is calm without its faults, the loss and duplicates of its
@@ -45,18 +47,23 @@ final class Cause {
     private final ImmutableSet<String> failedAnyway;
     private final boolean isKnown;
 
+    /** The events of the original run, or of its calm version if faults have silenced a part of the original. */
+    private long usualEvents;
+
     Cause(Shrinker.Failing first, TraceSink events) {
         this.original = first.result().scenario();
         this.events = events;
+        this.usualEvents = first.result().events();
         String check = first.failure().check();
-        boolean passesWithoutFaults = failedWhenCalm(first.draft(), 0)
+        boolean passesWithoutFaults = failedWhenCalm(first.draft(), 0, this::runUnlimited)
                 .map(checks -> !checks.contains(check))
                 .orElse(false);
         this.setting = passesWithoutFaults ? 0 : first.plannedFaults();
         this.awaited = faults(first.draft()).stream()
                 .limit(awaited(first, passesWithoutFaults))
                 .collect(ImmutableList.toImmutableList());
-        this.failedAnyway = failedWhenCalm(first.draft(), setting).orElse(ImmutableSet.of(check));
+        this.failedAnyway =
+                failedWhenCalm(first.draft(), setting, this::runUnlimited).orElse(ImmutableSet.of(check));
         this.isKnown = !failedAnyway.contains(check);
     }
 
@@ -96,17 +103,29 @@ final class Cause {
 
     boolean isKeptBy(ScenarioDraft candidate) {
         return !isKnown
-                || failedWhenCalm(candidate, setting)
+                || failedWhenCalm(candidate, setting, calm -> ScenarioRun.evaluate(calm, events, budget()))
                         .filter(failedAnyway::containsAll)
                         .isPresent();
     }
 
+    /** A listener that stops the run of a smaller scenario if it has far more events than the original. */
+    EventBudget budget() {
+        return new EventBudget(usualEvents);
+    }
+
+    private RunResult runUnlimited(Scenario calm) {
+        RunResult result = ScenarioRun.evaluate(calm, events);
+        usualEvents = Math.max(usualEvents, result.events());
+        return result;
+    }
+
     /** The checks that fail in the calm scenario; empty if the calm scenario cannot be run. */
-    private Optional<ImmutableSet<String>> failedWhenCalm(ScenarioDraft draft, int faults) {
+    private Optional<ImmutableSet<String>> failedWhenCalm(
+            ScenarioDraft draft, int faults, Function<Scenario, RunResult> run) {
         ScenarioDraft calm = calm(draft, faults);
         return failed.computeIfAbsent(
                 calm.text(),
-                text -> Candidates.tried(calm, scenario -> ScenarioRun.evaluate(scenario, events))
+                text -> Candidates.tried(calm, run)
                         .flatMap(RunExecutor::complete)
                         .map(result -> result.verdicts().stream()
                                 .filter(verdict -> !verdict.holds())

@@ -3,6 +3,7 @@ package dsim.scenarios.hunt;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.check.Verdict;
@@ -11,6 +12,7 @@ import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
+import dsim.scenarios.run.EarlyExits;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trial.FaultEffects;
@@ -20,6 +22,7 @@ import java.io.Serializable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -119,7 +122,8 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
         Stream<String> untested = vacuous.verdicts().stream()
                 .filter(Verdict::isVacuous)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunReport.explanation(verdict));
-        return Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
+        String reason = Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
+        return String.join(" ", Iterables.concat(EarlyExits.in(vacuous).sentences(), List.of(reason)));
     }
 
     /** A clause on each planned fault that should have had an effect, and had none. */

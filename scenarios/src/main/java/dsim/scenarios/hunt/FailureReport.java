@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Listing;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -15,6 +16,8 @@ import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.yaml.FlowText;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -22,6 +25,7 @@ import java.util.function.Predicate;
 public final class FailureReport {
 
     private static final int EXPLANATION_MAX = 440;
+    private static final int NAMES_MAX = 6;
 
     private FailureReport() {}
 
@@ -79,8 +83,13 @@ public final class FailureReport {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
         sections.addAll(FailureStory.in(smallest.result())).add(facts(failure));
-        variations(smallest, any -> true).ifPresent(sections::add);
-        variations(smallest, mayMatter).map(Answer.of()::showing).ifPresent(sections::add);
+        ImmutableList<String> variations = Variations.explained(smallest, any -> true);
+        if (!variations.isEmpty()) {
+            sections.add(new Paragraphs("variations", "What varies in the failing scenario", variations));
+        }
+        sections.add(
+                Answer.of(removal(smallest.removedNodes())),
+                new Answer(Variations.explained(smallest, mayMatter), ImmutableList.of()));
         sections.add(listing(smallest.draft(), file));
         neighbour.ifPresent(passing -> sections.add(new Paragraphs(
                 "neighbour",
@@ -104,11 +113,13 @@ public final class FailureReport {
         return sections.build();
     }
 
-    private static Optional<Section> variations(Shrinker.Failing smallest, Predicate<Variation> isChosen) {
-        ImmutableList<String> sentences = Variations.explained(smallest, isChosen);
-        return sentences.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Paragraphs("variations", "What varies in the failing scenario", sentences));
+    private static String removal(List<String> nodes) {
+        List<String> names = new ArrayList<>(nodes);
+        if (names.size() > NAMES_MAX) {
+            names.subList(NAMES_MAX - 1, names.size()).clear();
+            names.add(Numbers.counted(nodes.size() - names.size(), "other node"));
+        }
+        return names.isEmpty() ? "" : "Shrinking has removed " + FaultWords.listed(names) + ".";
     }
 
     /** The trail as lines, for the JSON field {@code events}. Readers see it as a table. */

@@ -25,10 +25,12 @@ record FewerNodes(Candidates search) {
 
     private void removeNodes() {
         Failing all = search.best();
+        Survivors survivors = new Survivors(search);
         ImmutableSet<String> names = ImmutableSet.copyOf(all.nodes());
         Minimizer.minimal(
                 all.nodes(),
                 left -> !left.isEmpty()
+                        && survivors.areAmong(left)
                         && failsWithFewerNodes(all.withoutNodes(
                                 ImmutableSet.copyOf(Sets.difference(names, ImmutableSet.copyOf(left))))));
     }

@@ -6,6 +6,7 @@ import static dsim.scenarios.hunt.DraftEntries.WORKLOAD;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.random.Seed;
@@ -32,6 +33,7 @@ import java.util.function.BooleanSupplier;
  *   <li>A temporary fault never becomes permanent. A crash keeps its restart, and a partition keeps its heal.
  *   <li>If the original scenario passes without faults, random loss and variations, the smaller scenario must pass without them too.
  *   <li>If a check waits for the effect of a fault, such as the line "p2 has crashed", that fault stays.
+ *   <li>If a check waits for nodes to recover from a crash, a majority of these nodes keeps running.
  *   <li>If the checker has failed, the planned faults stay. The checker must fail with the same message, apart from numbers and names
  *   such as {@code p2}.
  * </ul>
@@ -47,6 +49,7 @@ public final class Shrinker {
      * @param draft as it is written
      * @param result of its run
      * @param failure that it was shrunk for
+     * @param original the scenario before shrinking
      * @param plannedFaults how many faults, at the start of the list, the original had without the faults that its seed drew
      * @param habits the faults that a storm drew, in one set for each habit, by their times and texts
      * @param needed the kinds of random faults without which the failure went away, the harshest first
@@ -55,6 +58,7 @@ public final class Shrinker {
             ScenarioDraft draft,
             RunResult result,
             Failure failure,
+            Scenario original,
             int plannedFaults,
             ImmutableList<ImmutableSet<String>> habits,
             ImmutableList<FaultKind> needed) {
@@ -64,6 +68,7 @@ public final class Shrinker {
                     draft,
                     result,
                     failure,
+                    original,
                     plannedFaults,
                     habits,
                     ImmutableList.<FaultKind>builder().addAll(needed).add(kind).build());
@@ -71,7 +76,17 @@ public final class Shrinker {
 
         /** The names of its nodes. */
         ImmutableList<String> nodes() {
-            return result.scenario().groups().stream()
+            return namesIn(result.scenario());
+        }
+
+        /** The names of the nodes that shrinking has removed. */
+        ImmutableList<String> removedNodes() {
+            return ImmutableList.copyOf(
+                    Sets.difference(ImmutableSet.copyOf(namesIn(original)), ImmutableSet.copyOf(nodes())));
+        }
+
+        private static ImmutableList<String> namesIn(Scenario scenario) {
+            return scenario.groups().stream()
                     .flatMap(group -> group.addresses().stream())
                     .map(node -> node.host())
                     .collect(ImmutableList.toImmutableList());
@@ -126,12 +141,19 @@ public final class Shrinker {
     }
 
     /** As {@link #explicit(ScenarioDraft, Scenario, String)}, but empty if the scenario does not fail again. */
-    public static Optional<Failing> repeated(ScenarioDraft draft, Scenario scenario, String finder) {
+    public static Optional<Failing> repeated(
+            ScenarioDraft draft, Scenario scenario, String finder, TraceSink... listeners) {
         ScenarioDraft explicit = found(draft, scenario, finder);
-        RunResult result = ScenarioRun.of(explicit.compile().orElseThrow());
+        RunResult result = ScenarioRun.of(explicit.compile().orElseThrow(), listeners);
         return Failure.of(result)
                 .map(failure -> new Failing(
-                        explicit, result, failure, draft.list(FAULTS).size(), habits(scenario), ImmutableList.of()));
+                        explicit,
+                        result,
+                        failure,
+                        result.scenario(),
+                        draft.list(FAULTS).size(),
+                        habits(scenario),
+                        ImmutableList.of()));
     }
 
     private static ImmutableList<ImmutableSet<String>> habits(Scenario scenario) {

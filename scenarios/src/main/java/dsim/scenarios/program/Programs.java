@@ -52,7 +52,24 @@ public interface Programs extends AutoCloseable {
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,
             ImmutableSet<Variation> relevant,
-            ProgramSettings.Edition edition) {}
+            ProgramSettings.Edition edition) {
+
+        /** These findings for a run that was cut short, so that a rule without a match may still be right. */
+        public Findings withoutIdleRules() {
+            return new Findings(
+                    warnings.stream()
+                            .filter(warning -> !idleRules.contains(warning))
+                            .collect(ImmutableList.toImmutableList()),
+                    ImmutableList.of(),
+                    gaps,
+                    lockWaits,
+                    ignored,
+                    counts,
+                    fixed,
+                    relevant,
+                    edition);
+        }
+    }
 
     /**
      * Prepares the programs of a scenario.

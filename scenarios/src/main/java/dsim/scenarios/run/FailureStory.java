@@ -61,7 +61,8 @@ public final class FailureStory {
         if (!lines.isEmpty()) {
             sections.add(table(LINES, "Last lines before the failure", "line", lines));
         }
-        return sections.add(shortForm(failure.get(), trail)).build();
+        return sections.add(Answer.in(List.of(EarlyExits.in(result), shortForm(failure.get(), trail))))
+                .build();
     }
 
     private static FailedRun failedRun(RunResult result, Verdict failure) {

@@ -13,6 +13,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Keeps the last line that each program has printed. Without checks, a short report shows nothing else of their results. */
 final class LastLines implements TraceSink {
@@ -33,6 +34,10 @@ final class LastLines implements TraceSink {
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
         return STATE_CHANGES;
+    }
+
+    Optional<String> of(Address node) {
+        return Optional.ofNullable(lines.get(node));
     }
 
     /** The sections for the report, with the nodes in the order of the scenario; none if no program has printed anything. */

@@ -47,12 +47,15 @@ import java.util.stream.Stream;
 /** Runs a simulation that has programs. The simulator for browsers leaves it out. */
 final class ProgramRun implements TraceSink {
 
+    private static final long MILLI = 1_000_000;
+
     private final Programs programs;
     private final boolean hasChecker;
     private final List<Checker.Line> lines = new ArrayList<>();
     private final LocalTraffic traffic = new LocalTraffic();
     private final List<Duty> duties = new ArrayList<>();
     private final LastLines lastLines = new LastLines();
+    private final EarlyExits earlyExits = new EarlyExits(lastLines);
     private final UncountedMessages uncounted = new UncountedMessages();
     private final LostData lostData = new LostData();
     private boolean hasRaised;
@@ -89,6 +92,7 @@ final class ProgramRun implements TraceSink {
                     .sink(run.traffic)
                     .sink(run.uncounted)
                     .sink(run.lastLines)
+                    .sink(run.earlyExits)
                     .sink(programs.traffic())
                     .build();
             RunResult result;
@@ -97,8 +101,10 @@ final class ProgramRun implements TraceSink {
             } finally {
                 simulation.programs().forEach(Program::close);
             }
-            Programs.Findings findings = programs.findings();
-            RunResult completed = run.completed(result, findings, EarlyStop.hasCutRun(listeners));
+            boolean isCut = EarlyStop.hasCutRun(listeners);
+            Programs.Findings findings =
+                    isCut || endsWithFailure(result) ? programs.findings().withoutIdleRules() : programs.findings();
+            RunResult completed = run.completed(result, findings, isCut);
             Iterables.filter(listeners, Duty.Listener.class).forEach(listener -> listener.onDuties(run.duties));
             for (StepListener listener : Iterables.filter(listeners, StepListener.class)) {
                 listener.onIdleRules(findings.idleRules());
@@ -106,6 +112,20 @@ final class ProgramRun implements TraceSink {
             }
             return completed;
         }
+    }
+
+    /**
+     * Whether a failure has kept the programs from printing their later lines. An exception ends its thread, and a shrunk scenario
+     * stops in the millisecond after its failure.
+     */
+    private static boolean endsWithFailure(RunResult result) {
+        return result.verdicts().stream()
+                .filter(verdict -> !verdict.holds())
+                .anyMatch(verdict -> verdict.cause()
+                                .filter(cause -> cause.subject() instanceof ProgramObservation.Raised)
+                                .isPresent()
+                        || (verdict.atNanos() < result.virtualNanos()
+                                && result.virtualNanos() <= verdict.atNanos() + MILLI));
     }
 
     @Override
@@ -161,7 +181,10 @@ final class ProgramRun implements TraceSink {
                 sections.add(Answer.of().showing(notVaried(relevant)));
             }
         }
+        List<String> warnings = new ArrayList<>(findings.warnings());
         if (outcome != Status.PASS) {
+            earlyExits.section(result.scenario()).ifPresent(sections::add);
+            earlyExits.missingFile(programs).ifPresent(warning -> warnings.add(0, warning));
             sections.addAll(IgnoredSettings.sections(findings.ignored()));
         }
         if (outcome == Status.FAIL && findings.lockWaits().isPresent()) {
@@ -169,7 +192,7 @@ final class ProgramRun implements TraceSink {
                     "lockWaits", "Locks", ImmutableList.of(findings.lockWaits().get()));
             sections.add(line, Answer.of().showing(line));
         }
-        List<String> warnings = new ArrayList<>(findings.warnings());
+
         warnings.addAll(gaps.warnings(result.scenario().claims(), verdicts));
         uncounted.advice().ifPresent(advice -> {
             if (asksForElectionMessages(result.scenario()) || uncounted.hasElection() && uncounted.seemsIncomplete()) {
