@@ -2,6 +2,7 @@ package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.algorithm.Tolerance;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -71,11 +72,13 @@ final class Survivors {
 
     /** Whether enough of some remaining nodes are running when the check fails. */
     boolean areAmong(List<String> left) {
-        // Actors learn the size of their group, but a program may still count on the removed nodes.
-        long size = failing.original().hasPrograms()
-                ? judged.size()
-                : left.stream().filter(judged::contains).count();
-        return !hasCrash || running(left) >= Math.min(running(failing.nodes()), size / 2 + 1);
+        // Algorithms that declare their limits are kept within them by BrokenAssumptions.
+        boolean knowsLimits = failing.original().groups().stream()
+                .noneMatch(group -> group.algorithm()
+                        .tolerance(group.program().config(), group.size())
+                        .equals(Tolerance.ALL));
+        return !hasCrash
+                || running(left) >= Math.min(running(failing.nodes()), knowsLimits ? 1 : judged.size() / 2 + 1);
     }
 
     private long running(List<String> nodes) {

@@ -218,10 +218,10 @@ final class Complaint {
                         latestFirst.stream().filter(step -> step.is(Kind.START)).findFirst());
     }
 
-    /** Whether a program has run into its exception when a message arrived. */
-    boolean isFatal(Step message) {
+    /** Whether a node has run into its exception while it handled an input. */
+    boolean isFatal(Step input) {
         return isException
-                && facts.stream().anyMatch(fact -> steps.trigger(fact).equals(Optional.of(message)));
+                && facts.stream().anyMatch(fact -> steps.trigger(fact).equals(Optional.of(input)));
     }
 
     /** The step at which a fact became certain. For an operation, that is its answer. */

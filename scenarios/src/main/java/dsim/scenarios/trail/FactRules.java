@@ -98,7 +98,7 @@ final class FactRules {
         int recent = (values.isEmpty() ? POSSIBLE : BACKGROUND - NEXT) + offset;
         Stream<Step> received = steps.before(fact.node(), fact).filter(step -> step.is(Kind.DELIVER));
         if (complaint.isException) {
-            ranking.propose(LIKELY, received.limit(3));
+            ranking.propose(LIKELY, Stream.concat(steps.trigger(fact).stream(), received.limit(3)));
         } else {
             ranking.propose(
                     recent,

@@ -8,6 +8,7 @@ import dsim.document.Numbers;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
+import dsim.fault.plan.FaultPeriod;
 import dsim.network.DropReason;
 import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.MessageIdentity;
@@ -25,36 +26,35 @@ final class Faults {
     /** A step for each fault of the network or of a clock, and for each crash or pause of a node, oldest first. */
     final ImmutableList<Step> all;
 
-    private final long failureNanos;
-
     Faults(FailedRun run, Steps steps) {
-        failureNanos = run.failure().atNanos();
-        Stream<Step> ofNetwork = run.faults().lines().stream()
-                .filter(line -> line.affected() > 0
-                        && line.firedAtNanos().orElse(0) <= run.failure().atNanos())
-                .filter(line -> kindOf(line).scope() != FaultKind.Scope.NODES || kindOf(line) == FaultKind.CLOCK)
-                .map(line -> new Step(new TraceEvent().set(Kind.FAULT, beginOf(line), TraceEvent.noNode(), line), 0));
+        long failureNanos = run.failure().atNanos();
+        Stream<Step> ofNetwork = FaultPeriod.in(run.faults()).stream()
+                .filter(period -> period.line().affected() > 0
+                        && period.line().firedAtNanos().orElse(0) <= failureNanos)
+                .filter(period -> period.kind().scope() != FaultKind.Scope.NODES || period.kind() == FaultKind.CLOCK)
+                .map(period -> stepOf(period, failureNanos));
         all = Stream.concat(ofNetwork, steps.all.stream().filter(step -> step.is(Kind.CRASH) || step.is(Kind.PAUSE)))
                 .sorted(Step.IN_ORDER)
                 .collect(ImmutableList.toImmutableList());
     }
 
+    private static Step stepOf(FaultPeriod period, long failureNanos) {
+        Step fault = new Step(
+                new TraceEvent().set(Kind.FAULT, beginOf(period.line()), TraceEvent.noNode(), period.line()), 0);
+        long endNanos = hitsOneMessage(fault) ? fault.atNanos() : period.to();
+        if (endNanos < failureNanos) {
+            fault.end = Optional.of(new TraceEvent().set(Kind.FAULT_END, endNanos, TraceEvent.noNode(), period.line()));
+        }
+        return fault;
+    }
+
     /** The faults that were not over when the check failed, latest first. */
     Stream<Step> lasting() {
-        return all.reverse().stream()
-                .filter(fault -> !hitsOneMessage(fault) && fault.end.isEmpty() && endOf(fault) >= failureNanos);
+        return all.reverse().stream().filter(fault -> fault.end.isEmpty());
     }
 
     /** When a fault ended; {@link Long#MAX_VALUE} if it lasts. */
     static long endOf(Step fault) {
-        if (fault.subject() instanceof FaultReport.Line line) {
-            return hitsOneMessage(fault)
-                    ? fault.atNanos()
-                    : line.entry()
-                            .lasting()
-                            .map(time -> fault.atNanos() + time.toNanos())
-                            .orElse(Long.MAX_VALUE);
-        }
         return fault.end.map(TraceEvent::timeNanos).orElse(Long.MAX_VALUE);
     }
 

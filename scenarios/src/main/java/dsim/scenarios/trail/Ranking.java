@@ -101,7 +101,7 @@ final class Ranking {
                 && !step.isDisturbed()
                 && complaint.facts.stream().allMatch(fact -> fact.isBefore(step));
         return !step.is(Kind.START)
-                && !step.is(Kind.TIMER)
+                && (!step.is(Kind.TIMER) || complaint.isFatal(step))
                 && !isAfterwards
                 && !Faults.isLostBy(DropReason.NO_SUCH_NODE, step)
                 && (!otherKeys.include(step) || triggers.contains(step));

@@ -27,7 +27,7 @@ final class Step {
     /** The sending of a message that has arrived, or the step with which the trouble of a connection began; otherwise this step. */
     Step origin = this;
 
-    /** The event that ended this step: the loss of a message, the restart after a crash, or the end of a pause. */
+    /** The event that ended this step: the loss of a message, the restart after a crash, or the end of another fault. */
     Optional<TraceEvent> end = Optional.empty();
 
     boolean isLate;

@@ -208,6 +208,7 @@ final class StepText {
             case START -> node + " starts";
             case PERSIST -> node + " has last saved: " + texts.of(step);
 
+            case TIMER -> node + "'s timer fires: " + texts.of(step);
             case ACTION -> node + " gets a request: " + texts.of(step);
             case DISCONNECT -> connection(step);
             default ->

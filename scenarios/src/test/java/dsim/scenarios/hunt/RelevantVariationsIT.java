@@ -44,7 +44,9 @@ class RelevantVariationsIT {
 
         assertThat(Variation.values()).allMatch(each -> relevant.contains(each) == (each == expected));
         assertThat(variationsIn(report)).hasSize(3);
-        assertThat(variationsIn(Answer.in(report).evidence())).hasSize(expected == null ? 0 : 1);
+        assertThat(Answer.in(report).sentences())
+                .filteredOn(variationsIn(report)::contains)
+                .hasSize(expected == null ? 0 : 1);
     }
 
     private static List<String> variationsIn(List<Section> sections) {
