@@ -29,6 +29,28 @@
         <include>dsim.classlist</include>
       </includes>
     </fileSet>
+    <!-- The manual, in the layout of the repository, with the sources to which it links. -->
+    <fileSet>
+      <directory>${scenarios}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>README.md</include>
+        <include>%regex[(sim-core|algorithms|reports|scenarios)/README.md]</include>
+        <include>*/docs/**</include>
+        <include>*/src/main/java/**</include>
+        <include>algorithms/src/main/resources/**</include>
+        <include>algorithms/src/test/java/**</include>
+        <include>algorithms/src/test/**/*.md</include>
+        <include>scenarios/comparison/**</include>
+        <include>scenarios/examples/**</include>
+        <include>scenarios/runtimes/**</include>
+        <include>scenarios/src/test/**/differences.txt</include>
+      </includes>
+      <excludes>
+        <exclude>**/target/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+      </excludes>
+    </fileSet>
   </fileSets>
   <componentDescriptors>
     <componentDescriptor>../src/main/assembly/credits.xml</componentDescriptor>

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsim.scenarios.cli.console.BuildVersion;
+import dsim.scenarios.testkit.Page;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,17 @@ class ReleaseArchiveIT {
             String out = sh(variable + "=-XX:+UseG1GC dsim --version");
 
             assertTrue(out.contains(BuildVersion.number()), out);
+        }
+    }
+
+    @Test
+    void containsEveryPageAndTheTargetsOfItsLinks() throws IOException {
+        for (Page page : Page.all()) {
+            Page packed = Page.read(home.resolve(Path.of("..").relativize(page.file())));
+            for (String link : packed.links()) {
+                Path target = packed.file().resolveSibling(URI.create(link).getPath());
+                assertTrue(Files.exists(target), page + ": " + link);
+            }
         }
     }
 
