@@ -27,6 +27,7 @@ public record Page(Path file, String text) {
     public static List<Page> all() throws IOException {
         List<Page> pages = new ArrayList<>(List.of(read(ROOT.resolve("README.md"))));
         for (String module : List.of("sim-core", "algorithms", "reports", "scenarios")) {
+            pages.add(read(ROOT.resolve(module).resolve("README.md")));
             for (String folder : List.of("docs", "src/main/java", "src/test")) {
                 try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve(folder))) {
                     for (Path file : files.filter(Page::isPage).sorted().toList()) {
