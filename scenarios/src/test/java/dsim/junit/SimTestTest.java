@@ -83,6 +83,9 @@ class SimTestTest {
         @SimTest(scenario = "storm-raft.yaml", seeds = 50)
         void survivesAStorm() {}
 
+        @SimTest(scenario = "storm-no-failover.yaml", seeds = 3)
+        void missesThePlannedDeadline() {}
+
         @SimTest(scenario = "storm-lost-vote.yaml", seeds = 50)
         void forgetsItsVoteInAStorm() {}
 
@@ -178,6 +181,13 @@ class SimTestTest {
 
         assertTrue(failure.contains("one-leader-per-term failed"), failure);
         assertEquals("", failure("survivesAStorm"));
+    }
+
+    @Test
+    void judgesThePlanWithoutTheStorm() {
+        String failure = failure("missesThePlannedDeadline");
+
+        assertTrue(failure.contains("at 11.000 s") && failure.contains("-Dseed=1"), failure);
     }
 
     @Test

@@ -19,5 +19,6 @@ nodes:
 expect:
   - {always: nothing-found}
   - {eventually: feed-heard, within: 1s, as-written: true}
+  - {eventually: feed-heard}
 
 measure: [arbitrage.opportunities, arbitrage.quotes]

@@ -21,5 +21,6 @@ expect:
   - {at: end, metric: arbitrage.precision, min: 100%}
   - {at: end, metric: arbitrage.recall, min: 85%, as-written: true, says: "The detectors find {value} of the planted cycles."}
   - {at: end, metric: arbitrage.delay, max: 1.5s, as-written: true}
+  - {sometimes: opportunity-open}
 
 measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities]

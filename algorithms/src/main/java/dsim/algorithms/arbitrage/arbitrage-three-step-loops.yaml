@@ -22,5 +22,6 @@ expect:
   - {at: end, metric: arbitrage.precision, min: 100%, says: "Every reported cycle contains a planted quote."}
   - {at: end, metric: arbitrage.recall, min: 85%, as-written: true, says: "The detectors find {value} of the planted cycles."}
   - {at: end, metric: arbitrage.delay, max: 400ms, as-written: true}
+  - {sometimes: opportunity-open}
 
 measure: [arbitrage.recall, arbitrage.precision, arbitrage.quotes, arbitrage.opportunities]

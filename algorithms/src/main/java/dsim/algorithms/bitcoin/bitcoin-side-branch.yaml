@@ -37,7 +37,7 @@ nodes:
     params: {family: core, network: regtest, short-chain: 160, calls: [p1]}
 
 expect:
-  - {sometimes: tampered-taken, as-written: true}
+  - {sometimes: tampered-taken}
   - {at: end, metric: tampered.spread, min: 8, max: 8, as-written: true}
   - {at: end, metric: tampered.left, max: 0, says: "No node keeps a tampered block in its best chain."}
   - {at: end, metric: best-blocks, min: 1, max: 1}

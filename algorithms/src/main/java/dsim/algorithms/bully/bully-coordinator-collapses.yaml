@@ -19,14 +19,15 @@ nodes:
     params: {initial-leader: highest, probe-every: never, answer-within: 1s, coordinator-within: 5s}
 
 faults:
-  - {at: 1s, crash: p10}
+  - {at: 1s, crash: {last: p}}
 
 workload:
-  - {at: 2s, do: elect, node: p5}
+  - {at: 2s, do: elect, node: p5, else: p1}    # with exactly five processes, p5 is the crashed one: set another node
 
 expect:
   - {always: at-most-one-leader}
   - {eventually: leader-agreed, within: 3s, after: crash, as-written: true}
   - {at: end, metric: messages.sent, min: 34, max: 34, as-written: true}
+  - {finally: leader-agreed}
 
 measure: [election.messages, election.duration, election.count]

@@ -29,7 +29,7 @@ faults:
 expect:
   - {always: at-most-one-leader}
   - {eventually: leader-agreed, within: 20s, after: start}
-  - {eventually: leader-agreed, within: 20s, after: crash}
+  - {eventually: leader-agreed, within: 15s, after: crash}
   - {eventually: leader-agreed, within: 20s, after: restart}
 
 measure: [election.messages, election.duration, election.count]

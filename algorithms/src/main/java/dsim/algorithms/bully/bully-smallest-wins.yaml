@@ -28,6 +28,7 @@ expect:
   - {always: at-most-one-leader}
   - {eventually: leader-agreed, within: 6s, after: crash, as-written: true}
   - {eventually: leader-agreed, within: 6s, after: restart, as-written: true}
+  - {eventually: leader-agreed, within: 9.9s, after: crash}    # before the old leader returns
   - {finally: leader-agreed}
 
 measure: [election.messages, election.duration, election.count]

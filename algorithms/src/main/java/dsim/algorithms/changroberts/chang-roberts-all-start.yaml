@@ -25,5 +25,6 @@ expect:
   - {always: lower-never-leads}
   - {eventually: leader-agreed, within: 200ms, as-written: true}
   - {at: end, metric: election.messages, min: 23, max: 44, as-written: true}
+  - {finally: leader-agreed}
 
 measure: [election.messages, election.duration, election.count]

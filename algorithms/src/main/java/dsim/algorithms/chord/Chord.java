@@ -144,6 +144,11 @@ public final class Chord implements AlgorithmProvider {
                         "there are several rings. The check is vacuous with a single member",
                         run -> new RingCheck(RingCheck::separateRings))
                 .check(
+                        "two-rings",
+                        "there are exactly two rings. The check is vacuous with a single member",
+                        run -> new RingCheck(RingCheck::twoRings),
+                        Trait.GIVES_WAY)
+                .check(
                         "ordered-ring",
                         "the ring passes all identifiers once."
                                 + " The check is vacuous if only one node runs, or if a running node has not joined",
@@ -223,6 +228,7 @@ public final class Chord implements AlgorithmProvider {
                 .forCheck("lookups-right", DUPLICATE, CLOCK)
                 .forCheck("linearizable", DUPLICATE, CLOCK)
                 .forCheck("requests-done", DUPLICATE, CLOCK)
+                .forCheck("two-rings", DUPLICATE, CLOCK)
                 .forCheck("stable-base", DUPLICATE, CLOCK);
     }
 }

@@ -23,5 +23,7 @@ faults:
 
 expect:
   - {eventually: ring-lost, within: 10s, after: crash, as-written: true}
+  - {finally: ring-lost}
+  - {at: end, metric: messages.delivered, min: 1}    # without any message, every protocol would lose the ring
 
 measure: [chord.maintenance]

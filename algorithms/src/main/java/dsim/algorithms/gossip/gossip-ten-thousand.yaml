@@ -21,8 +21,8 @@ nodes:
 
 workload:
   - {at: 1010s, do: say, node: peer1}
-  - {at: 1020s, do: say, node: peer5000}
-  - {at: 1030s, do: say, node: peer10000}
+  - {at: 1020s, do: say, node: peer5000, else: peer2}
+  - {at: 1030s, do: say, node: peer10000, else: peer3}
 
 expect:
   - {always: no-duplicate-delivery, says: "No peer accepts a message twice."}

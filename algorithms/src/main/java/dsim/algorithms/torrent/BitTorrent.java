@@ -107,6 +107,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         + " p: {run: torrent-peer, count: 10}}")
                 .transport(any -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), config.seed()))
+                .assumes("a seed stays until every piece has spread")
                 .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
                 .appearances(run -> TransferAppearances.ofSwarm(run.nodes()))
                 .with(peer -> measured(peer, "peers", Distribution::ofSwarm))

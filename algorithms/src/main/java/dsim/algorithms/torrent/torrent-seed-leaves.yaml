@@ -25,5 +25,6 @@ nodes:
 
 expect:
   - {always: peers-within-bandwidth}
-  - {always: no-piece-lost, as-written: true, says: "No piece is lost."}
+  - {always: no-piece-lost, says: "No piece is lost."}
   - {eventually: peers-complete, within: 300s, as-written: true}
+  - {eventually: peers-complete}

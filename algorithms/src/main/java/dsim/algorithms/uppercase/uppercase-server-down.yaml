@@ -17,6 +17,8 @@ faults:
   - {at: 500ms, crash: server}
 
 expect:
-  - {at: end, metric: messages.delivered, max: 0, as-written: true}
+  - {at: end, metric: messages.delivered, max: 0}
   - {at: end, metric: requests.refused, min: 1, max: 1, as-written: true}
   - {at: end, metric: requests.unanswered, min: 1, max: 1, as-written: true}
+  - {at: end, metric: requests.refused, min: 1}
+  - {at: end, metric: requests.unanswered, min: 1}

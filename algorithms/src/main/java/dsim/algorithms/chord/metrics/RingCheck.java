@@ -180,6 +180,10 @@ public final class RingCheck implements Condition {
                 : Optional.of(oneRing(ring).orElse("there is one ring"));
     }
 
+    public static Optional<String> twoRings(RingView ring) {
+        return Cycles.of(ring).count() > 2 ? oneRing(ring) : separateRings(ring);
+    }
+
     /** {@code ordered-ring}: following the successors once round the cycle passes all identifiers once. */
     public static Optional<String> orderedRing(RingView ring) {
         Optional<String> lost = oneRing(ring);

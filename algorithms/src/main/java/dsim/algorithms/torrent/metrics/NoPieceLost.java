@@ -88,7 +88,8 @@ public final class NoPieceLost implements Condition {
     @Override
     public String explanation() {
         if (!holds()) {
-            return "the remaining peers have no copy of " + lost + " of the " + copies.length + " pieces";
+            return "the remaining peers have no copy of " + lost + " of the " + copies.length
+                    + " pieces (a swarm assumes that a seed stays until every piece has spread)";
         }
         return !hasBegun
                 ? "no peer with the whole file has joined"

@@ -1,0 +1,103 @@
+package dsim.scenarios.compile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import dsim.document.Status;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A shipped scenario still asks its question after a user has changed it. */
+class ShippedChecksTest {
+
+    private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
+    private static final int NODES_MAX = 100;
+
+    private static ParseResult read(String name, String... set) {
+        return new ScenarioReader(REGISTRY)
+                .read(
+                        name + ".yaml",
+                        REGISTRY.scenarios(),
+                        new Overrides(ImmutableList.copyOf(set), Optional.empty(), ImmutableMap.of()));
+    }
+
+    static Stream<String> shipped() {
+        return REGISTRY.scenarios().names().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("shipped")
+    void marksOnlyNumbersAndKeepsAnUnmarkedCheck(String name) {
+        List<Tree> checks = read(name).draft().orElseThrow().list("expect");
+
+        assertFalse(checks.stream().allMatch(SetAside::isMarked));
+        for (Tree check : Iterables.filter(checks, SetAside::isMarked)) {
+            assertTrue(
+                    Stream.of("within", "metric")
+                            .anyMatch(key -> ((Tree.Mapping) check).value(key).isPresent()),
+                    FlowText.of(check));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("shipped")
+    void doesNotPassIfAllMessagesAreLost(String name) {
+        Stream<String> smaller = read(name).orThrow().groups().stream()
+                .filter(group -> group.size() > NODES_MAX)
+                .map(group -> "nodes." + group.name() + ".count=" + NODES_MAX);
+        Scenario deaf = read(
+                        name,
+                        Stream.concat(smaller, Stream.of("network.loss=100%", "network.links="))
+                                .toArray(String[]::new))
+                .orThrow();
+
+        assertNotEquals(Status.PASS, ScenarioRun.evaluate(deaf).outcome());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        bully-leader-crash          | nodes.p.params.probe-every=never
+        bully-coordinator-collapses | network.loss=20% seed=1
+        chord-partition             | network.loss=90%
+        arbitrage-feed-restarts     | faults[1].restart=careful faults[0].crash=[feed,careful]
+        torrent-seed-leaves         | nodes.peer.params.selection=random
+        """)
+    void failsIfAChangeDefeatsItsPurpose(String name, String changes) {
+        assertEquals(
+                Status.FAIL,
+                ScenarioRun.evaluate(read(name, changes.split(" ", -1)).orThrow())
+                        .outcome());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6, 10, 13})
+    void theCoordinatorCollapsesInAGroupOfAnotherSize(int count) {
+        String size = "nodes.p.count=" + count;
+
+        RunResult result =
+                ScenarioRun.evaluate(read("bully-coordinator-collapses", size).orThrow());
+
+        assertEquals(Status.PASS, result.outcome());
+        assertEquals(
+                ScenarioRun.evaluate(read("bully-coordinator-collapses", size, "faults[0].crash=p" + count)
+                                .orThrow())
+                        .digest(),
+                result.digest());
+    }
+}
