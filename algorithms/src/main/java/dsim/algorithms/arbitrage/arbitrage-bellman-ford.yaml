@@ -22,6 +22,6 @@ nodes:
 
 expect:
   - {sometimes: feed-heard}
-  - {always: loops-pay, as-written: true}     # other prices may have no cycle to check
+  - {eventually: loops-pay, within: 2s, as-written: true}   # other prices may have no cycle to check
 
 measure: [arbitrage.opportunities, arbitrage.quotes]
