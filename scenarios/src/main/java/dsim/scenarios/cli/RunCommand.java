@@ -133,7 +133,7 @@ final class RunCommand implements Callable<Integer> {
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);
         RecordPlace place = RecordPlace.of(console, out, plan);
-        files.check(console, live.program(console, reading));
+        files.check(console, live.program(console, reading, changes()));
         Optional<EventFile> events = log == LogFormat.JSON ? place.newEvents() : Optional.empty();
         try (Interruption interruption = new Interruption(console)) {
             return run(scenario, reading, plan, place, events, interruption);
@@ -142,6 +142,10 @@ final class RunCommand implements Callable<Integer> {
                 events.get().close();
             }
         }
+    }
+
+    private Changes changes() {
+        return Changes.in(OptionValues.overrides(set.values(), until));
     }
 
     private boolean isLogOnOut() {
@@ -176,13 +180,7 @@ final class RunCommand implements Callable<Integer> {
         result.thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
-                : place.keep(
-                        RunRecord.of(plan, result),
-                        Changes.in(OptionValues.overrides(set.values(), until)),
-                        reading.setAside(),
-                        result,
-                        wallMillis,
-                        events);
+                : place.keep(RunRecord.of(plan, result), changes(), reading.setAside(), result, wallMillis, events);
         List<String> warnings = Lists.transform(reading.warnings(), Diagnostic::sentence);
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
         print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, Untested.of(reading));

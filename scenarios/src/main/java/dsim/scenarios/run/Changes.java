@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  */
 public record Changes(ImmutableMap<String, String> values) {
 
+    /** The keys of a scenario that describe it in words. */
+    public static final ImmutableList<String> PROSE = ImmutableList.of("question", "expected");
+
     /** The changes among the values that override a scenario file. */
     public static Changes in(List<Fact> overrides) {
         ImmutableMap.Builder<String, String> values = ImmutableMap.builder();
@@ -35,7 +38,7 @@ public record Changes(ImmutableMap<String, String> values) {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether the text under a key, {@code question} or {@code expected}, was written for the scenario without these changes. */
+    /** Whether the text under a key of {@link #PROSE} was written for the scenario without these changes. */
     public boolean outdates(String key) {
         return !values.isEmpty() && !values.containsKey(key);
     }

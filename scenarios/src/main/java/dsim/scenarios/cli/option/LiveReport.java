@@ -2,12 +2,15 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.algorithm.Algorithm;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.playground.LivePage;
+import dsim.scenarios.run.Changes;
 import picocli.CommandLine.Option;
 
 /** The option for HTML reports that can run their scenario again. */
@@ -30,10 +33,20 @@ public final class LiveReport {
      * @throws UsageException if this build has no simulator for browsers, or none with the algorithms of the scenario
      */
     public PageProgram program(Console console, ParseResult scenario) {
-        return isLive
-                ? page(console, scenario)
-                        .program(ImmutableMap.of(scenario.orThrow().name(), text(scenario)))
-                : PageProgram.NONE;
+        return program(console, scenario, new Changes(ImmutableMap.of()));
+    }
+
+    /** The program for a changed scenario. Runs in the browser must not bring back an outdated question. */
+    public PageProgram program(Console console, ParseResult scenario, Changes changes) {
+        if (!isLive) {
+            return PageProgram.NONE;
+        }
+        ScenarioDraft draft = scenario.draft().orElseThrow().with("scenario", "");
+        for (String key : Iterables.filter(Changes.PROSE, changes::outdates)) {
+            draft = draft.with(key, "");
+        }
+        return page(console, scenario)
+                .program(ImmutableMap.of(scenario.orThrow().name(), draft.text()));
     }
 
     /**

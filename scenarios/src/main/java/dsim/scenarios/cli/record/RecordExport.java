@@ -7,6 +7,7 @@ import dsim.scenarios.compile.ProgramPaths;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.Changes;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.schema.Quantity;
@@ -68,7 +69,7 @@ final class RecordExport {
             throw new BrokenRecordException("its definition is not a scenario");
         }
         whole.remove("scenario"); // the new file gives the name
-        for (String key : List.of("question", "expected")) {
+        for (String key : Changes.PROSE) {
             if (stored.changes().map(changes -> changes.outdates(key)).orElse(true)) {
                 whole.remove(key);
             }
