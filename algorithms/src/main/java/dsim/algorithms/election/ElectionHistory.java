@@ -249,6 +249,8 @@ public final class ElectionHistory implements TraceSink {
             earlyAnswers.add(kind);
         } else if (kind != null) {
             election.messages.add(kind);
+            election.hasLeaderSteppedDown |=
+                    leadership.holders().isEmpty() && event.node().host().equals(election.occasion.node());
             election.lastSendNanos = event.timeNanos();
         }
         if ((kind != null || isReaction) && !election.isDisturbed) {

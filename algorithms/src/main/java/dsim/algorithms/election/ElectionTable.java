@@ -169,7 +169,8 @@ final class ElectionTable implements ReportObserver {
                 .map(alarm -> alarm.firstNode.host() + " at " + time(alarm))
                 .collect(Collectors.joining(", "));
         return "At " + time(first) + ", " + first.firstNode.host() + " starts an election although the leader "
-                + first.occasion.node() + " is still running."
+                + first.occasion.node() + " is still running"
+                + (first.hasLeaderSteppedDown ? ", so " + first.occasion.node() + " steps down." : ".")
                 + (later.isEmpty() ? "" : " Later false alarms: " + later + ".");
     }
 

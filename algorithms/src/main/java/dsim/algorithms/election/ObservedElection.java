@@ -56,6 +56,9 @@ public final class ObservedElection {
     int victories;
     boolean isDisturbed;
 
+    /** In a false alarm, whether the leader has given up its role to take part. */
+    boolean hasLeaderSteppedDown;
+
     /** Why it began. */
     final Occasion occasion;
 

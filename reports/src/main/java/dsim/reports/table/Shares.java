@@ -37,10 +37,9 @@ final class Shares {
                 && !others.isEmpty()
                 && areDistinct(table, degrees)
                 && others.stream().allMatch(column -> areShares(table, column))) {
-            throw table.mistake(
-                    table.sample().get(0),
-                    others.get(0),
-                    "this is the share of the nodes with a degree." + ADVICE
+            throw new TableException(
+                    table.sample().get(0).line(),
+                    "the table gives a share for each degree." + ADVICE
                             + (named.isEmpty() ? ". If a column does list the values, choose it with --column N" : ""));
         }
     }

@@ -48,7 +48,7 @@ class ElectionsUnderLossTest {
     void costsWhatTheFormulasSayWithoutLoss(int m) {
         JsonNode report = json("--loss 0% --seeds 1..2 --sizes " + m);
 
-        for (String probes : List.of("", " + probes")) {
+        for (String probes : List.of("", "+probes")) {
             assertEquals(m * m + m, value(report, "Bully" + probes, "messages"));
             assertEquals(2 * m + 1, value(report, "ring" + probes, "electionMessages"));
             assertEquals(4 * m + 1, value(report, "ring" + probes, "messages"));
@@ -75,12 +75,12 @@ class ElectionsUnderLossTest {
     void doesNotRecommendACheapElectionThatMostlyFails() {
         JsonNode report = json("--loss 20% --sizes 5 --seeds 1..60");
 
-        assertTrue(value(report, "Chang–Roberts", "messages") < value(report, "Bully + probes", "messages"));
+        assertTrue(value(report, "Chang–Roberts", "messages") < value(report, "Bully+probes", "messages"));
         assertTrue(value(report, "Chang–Roberts", "agreementPercentHigh") < 50);
-        assertTrue(value(report, "Bully + probes", "agreementPercentLow")
-                > value(report, "Bully", "agreementPercentHigh"));
+        assertTrue(
+                value(report, "Bully+probes", "agreementPercentLow") > value(report, "Bully", "agreementPercentHigh"));
         String answer = report.get("answer").toString();
-        assertTrue(answer.contains("+ probes") && !answer.contains("Chang"), answer);
+        assertTrue(answer.contains("+probes") && !answer.contains("Chang"), answer);
     }
 
     @Test

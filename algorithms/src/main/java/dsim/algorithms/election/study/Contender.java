@@ -31,6 +31,6 @@ public record Contender(String algorithm, String run, Detection detection) {
     }
 
     String name() {
-        return algorithm + (hasProbes() ? " + probes" : "");
+        return algorithm + (hasProbes() ? "+probes" : "");
     }
 }

@@ -38,7 +38,7 @@ final class LossConclusion {
         }
         String winners = lossesByWinner.keySet().stream()
                 .map(winner -> winner + " at " + String.join(" and ", lossesByWinner.get(winner)) + " loss")
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.joining(", and "));
         return opening + "the cheapest election that " + RELIABLE + " is " + winners + "."
                 + (withoutWinner.isEmpty()
                         ? ""

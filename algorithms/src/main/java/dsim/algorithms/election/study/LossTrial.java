@@ -80,7 +80,7 @@ record LossTrial(Contender contender, int live, double loss, Starter starter) {
 
     /** The loss in percent, without the rounding errors of a multiplication. */
     BigDecimal percent() {
-        return BigDecimal.valueOf(loss).movePointRight(2);
+        return BigDecimal.valueOf(loss).movePointRight(2).stripTrailingZeros();
     }
 
     String lossText() {
