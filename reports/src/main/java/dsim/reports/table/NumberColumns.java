@@ -62,7 +62,9 @@ public record NumberColumns(DelimitedTable table, Optional<Integer> value, Optio
             return new NumberColumns(table, Optional.empty(), Optional.empty());
         }
         Optional<Integer> given = column.map(table::column);
-        Shares.refuse(table, given.isPresent());
+        if (table.columnsNamed(LABELS).isEmpty()) { // a table that names its nodes has a row for each
+            Shares.refuse(table, given.isPresent());
+        }
         List<Integer> numbers = new ArrayList<>(table.columnsOf(Cells::isNumber));
         if (numbers.size() > (areCounted ? 2 : 1) && !table.columnsNamed(LABELS).containsAll(numbers)) {
             numbers.removeAll(table.columnsNamed(LABELS));

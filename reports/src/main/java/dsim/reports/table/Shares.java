@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -32,8 +33,11 @@ final class Shares {
     static void refuse(DelimitedTable table, boolean isChosen) {
         ImmutableList<Integer> named = table.columnsNamed(DEGREES);
         int degrees = named.isEmpty() ? 0 : named.get(0);
-        ImmutableList<Integer> others = table.columns(column -> column != degrees && !table.isIndex(column));
+        List<Integer> numbers = table.columnsOf(cell -> Cells.isNumber(cell) || cell.endsWith("%"));
+        List<Integer> others =
+                numbers.stream().filter(column -> column != degrees).toList();
         if ((!named.isEmpty() || (!isChosen && !table.hasHeader()))
+                && numbers.contains(degrees)
                 && !others.isEmpty()
                 && areDistinct(table, degrees)
                 && others.stream().allMatch(column -> areShares(table, column))) {
