@@ -15,9 +15,11 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.ProcessId;
 import dsim.trace.TraceEvent;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Warns if other programs seem to let the opposite identity win. No message names the order, and many dialects do not even name the
@@ -42,12 +44,12 @@ final class OrderConflicts implements AdvisingObserver {
         }
         Symptoms member = members.get(event.node());
         if (member != null && event.kind() == TraceEvent.Kind.DELIVER) {
-            member.onMessage(event.subject());
+            member.onMessage(event.peer(), event.subject());
         } else if (member != null
                 && event.kind() == TraceEvent.Kind.SEND
                 && event.subject() instanceof GroupMessage.Probe
                 && !member.leads) {
-            member.unansweredProbes.add(event.peer());
+            member.onProbe(event.peer());
         } else if (member != null && event.subject() instanceof ElectionObservation observation) {
             member.onObservation(observation);
         }
@@ -78,6 +80,18 @@ final class OrderConflicts implements AdvisingObserver {
         private boolean isAskedFromAbove;
         private boolean hasWaitedInVain;
         private boolean isLeaderGuessed;
+        private boolean isElecting;
+
+        /** The members that have answered the latest election of this member. */
+        private final Set<Address> answerers = new HashSet<>();
+
+        /** Whether that election was met with an ELECTION. A member with the opposite order asks back, whereas a true leader does not. */
+        private boolean isAskedBack;
+
+        private Optional<ProcessId> leader = Optional.empty();
+
+        /** Whether the supposed leader takes part in elections and asks back, but answers no probe. */
+        private boolean isLeaderDoubted;
 
         /** The probes since the current leader was announced, or last answered. */
         private final Multiset<Address> unansweredProbes = HashMultiset.create();
@@ -92,15 +106,19 @@ final class OrderConflicts implements AdvisingObserver {
             return order.isAbove(self, other);
         }
 
-        void onMessage(Object message) {
+        void onMessage(Address from, Object message) {
             if (message instanceof GroupMessage.Coordinator announcement) {
                 isContested |= announcement.leader().map(this::isBelow).orElse(leads);
                 isLeaderGuessed = announcement.leader().isEmpty();
             } else if (message instanceof GroupMessage.Election election) {
+                isAskedBack |= isElecting;
                 isAskedFromAbove |= election.from()
                         .map(sender -> order.isAbove(sender, self))
                         .orElseGet(() -> !listed.has(this::isBelow));
+            } else if (message instanceof GroupMessage.Ok && isElecting) {
+                answerers.add(from);
             } else if (message instanceof GroupMessage.ProbeAnswer) {
+                isLeaderDoubted = false;
                 unansweredProbes.clear();
             }
         }
@@ -108,24 +126,33 @@ final class OrderConflicts implements AdvisingObserver {
         void onObservation(ElectionObservation observation) {
             leads = observation instanceof BecameLeader;
             unansweredProbes.clear();
+            isElecting = observation instanceof ElectionStarted || observation instanceof ElectionRestarted;
             if (observation instanceof ElectionStarted) {
+                isAskedBack = false;
+                answerers.clear();
                 countContest();
             } else if (observation instanceof ElectionRestarted) {
                 countContest();
                 hasWaitedInVain = true;
 
-            } else if (observation instanceof AcceptedLeader) {
+            } else if (observation instanceof AcceptedLeader follows) {
+                isLeaderDoubted &= leader.equals(Optional.of(follows.leader()));
+                leader = Optional.of(follows.leader());
                 isContested = false;
                 contests = 0;
                 hasWaitedInVain = false;
                 isAskedFromAbove = false;
             } else if (leads) {
+                isLeaderDoubted = false;
                 hasWaitedInVain = false;
             }
         }
 
-        private boolean isLeaderSilent() {
-            return unansweredProbes.entrySet().stream().anyMatch(probes -> probes.getCount() >= UNANSWERED_PROBES_MIN);
+        void onProbe(Address member) {
+            unansweredProbes.add(member);
+            isLeaderDoubted |= isAskedBack
+                    && answerers.contains(member)
+                    && unansweredProbes.count(member) >= UNANSWERED_PROBES_MIN;
         }
 
         private void countContest() {
@@ -149,7 +176,7 @@ final class OrderConflicts implements AdvisingObserver {
             } else if (isAskedFromAbove && hasWaitedInVain) {
                 return Optional.of("The election does not end: a member that should beat " + name
                         + " waits for it. That member probably lets");
-            } else if (isLeaderSilent() && isLeaderGuessed && listed.has(this::isBelow)) {
+            } else if (isLeaderDoubted && isLeaderGuessed && listed.has(this::isBelow)) {
                 return Optional.of("The announcement names no leader, and the member that " + name
                         + " follows does not confirm that it leads. Either it ignores probes, or it lets");
             }

@@ -18,6 +18,7 @@ import dsim.scenarios.run.ScenarioRun;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -100,16 +101,30 @@ class LabAdviceTest {
     """.formatted(seed, 1 + seed * 1237 % 15_000, 1 + seed % 3)
                     .replace("DIALECT", dialect)
                     .replace("FAULT", fault));
-            AdvisingObserver observer = observer(scenario.groups().get(0).algorithm());
-            Set<String> warnings = new LinkedHashSet<>();
 
-            ScenarioRun.evaluate(scenario, event -> {
-                observer.on(event);
-                warnings.addAll(observer.warnings());
-            });
-
-            assertEquals(Set.of(), warnings, "seed " + seed);
+            assertEquals(Set.of(), warningsDuring(scenario), "seed " + seed);
         }
+    }
+
+    @Test
+    void neverWarnsOfTheOrderIfAListedMemberOnlyGreets() {
+        assertEquals(Set.of(), warningsDuring(Scenario.parse("""
+    stop: {at: 60s}
+    nodes:
+      gcd: {run: gcd, params: {listed: [m]}}
+      m: {run: gcd-member}
+      p: {run: gcd-bully, count: 3, start: {every: 200ms}}
+    """)));
+    }
+
+    private static Set<String> warningsDuring(Scenario scenario) {
+        AdvisingObserver observer = observer(scenario.groups().get(0).algorithm());
+        Set<String> warnings = new LinkedHashSet<>();
+        ScenarioRun.evaluate(scenario, event -> {
+            observer.on(event);
+            warnings.addAll(observer.warnings());
+        });
+        return warnings;
     }
 
     @ParameterizedTest
