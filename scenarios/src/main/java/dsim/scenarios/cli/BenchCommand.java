@@ -47,7 +47,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "WORKLOAD",
             arity = "0..*",
             description =
-                    "hold, phold, flood, timers, stream, stream-unencoded, run, sweep, arbitrage, memory or seeds"
+                    "hold, phold, flood, timers, stream, stream-unencoded, run, sweep, arbitrage, bellman-ford, memory or seeds"
                             + " (default: all these); python-run, python-hunt, python-shrink, python-grade, python-spin or java-hunt.")
     private List<String> words = new ArrayList<>();
 
