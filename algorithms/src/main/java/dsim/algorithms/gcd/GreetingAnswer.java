@@ -30,6 +30,8 @@ import java.util.Set;
 /** The answer of lab 1, simulated or live: each member with its greeting, or the reason why none came. */
 final class GreetingAnswer implements ReportObserver {
 
+    private static final int SHOWN_MAX = 9;
+
     private record Reply(Address member, String text) {}
 
     /** What a client has learned since it started. */
@@ -120,6 +122,19 @@ final class GreetingAnswer implements ReportObserver {
                                         .mapToLong(client -> client.answers)
                                         .sum(),
                                 "answer") + ".";
-        return ImmutableList.of(members, Answer.of(result, time, all).showing(members));
+        return ImmutableList.of(members, Answer.of(result, time, all).showing(shortened(members)));
+    }
+
+    /** The members that time out come last, so the end of a long table has both greetings and failures. */
+    private static Table shortened(Table members) {
+        int count = members.rows().size();
+        return count <= SHOWN_MAX
+                ? members
+                : new Table(
+                        "",
+                        "The last " + SHOWN_MAX + " of " + Numbers.counted(count, "member"),
+                        members.columns(),
+                        1,
+                        members.rows().subList(count - SHOWN_MAX, count));
     }
 }

@@ -39,8 +39,8 @@ final class UnfinishedScript implements ReportObserver {
         return run.groups().stream()
                 .filter(group -> group.nodes().stream().anyMatch(Sets.difference(begun, finished)::contains))
                 .flatMap(group -> group.config().script().stream())
-                .map(script -> Answer.of("The feed has published only a part of its script, which takes "
-                        + length(script) + ". Let the run last longer."))
+                .map(script -> Answer.of(
+                        "The run is too short for the feed's whole script, which takes " + length(script) + "."))
                 .collect(ImmutableList.toImmutableList());
     }
 
