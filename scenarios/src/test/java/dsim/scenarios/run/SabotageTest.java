@@ -44,7 +44,7 @@ class SabotageTest {
         bitcoin-peers-fail, chord-churn, chord-corrected-keeps-ring, clocks-exam-and-course: tenth
         clocks-four-production-lines, cristian-bug-late-answer, gcd-member-dead: tenth
         berkeley-four-production-lines, raft-bug-lost-vote, ring-bug-no-skip: tenth
-        arbitrage-bellman-ford, gcd-birthday-election: tenth
+        arbitrage-bellman-ford, bitcoin-lab, gcd-birthday-election: tenth
         # One node of the group is enough for what the checks state.
         arbitrage-four-step-loops, arbitrage-three-step-loops: one d
         berkeley-course-mistakes: one slave
@@ -65,8 +65,7 @@ class SabotageTest {
         gossip-lab-dialects: dead handout, dead json
         # The scenario shows a failure, and the sabotage causes it too.
         bitcoin-peers-fail: dead encrypted, dead short
-        chord-original-loses-ring: dead emma
-        chord-original-loses-ring, chord-partition: silence, halves
+        chord-original-loses-ring: dead emma, halves
         gcd-greetings: dead silent
         uppercase-datagram-lost: dead unlucky
         uppercase-server-down: dead udp
