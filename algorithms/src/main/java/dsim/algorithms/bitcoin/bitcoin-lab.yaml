@@ -5,7 +5,7 @@ expected: >
   The new payee changes the hash of the transaction, so the merkle root in the header no longer matches. Correcting the root changes
   the hash of the block, which then misses the target of the proof of work.
 
-stop: {at: 5min}
+stop: {when: quiescent}
 network: {latency: 5ms..20ms}
 nodes:
   peer: {run: bitcoin-peer, params: {network: regtest-extended}}

@@ -96,6 +96,15 @@ class LabAnswersTest {
         assertEquals(List.of("seed2 | peer4 | peer1"), rows(report.get("seedRemovals"), "seed", "dead", "reporter"));
     }
 
+    /** Some dialects do not name the sender of a report. */
+    @Test
+    void gossipAttributesEachRemovalToAReporter() {
+        JsonNode report = run(ExitCode.OK, "gossip-lab-dialects");
+
+        assertEquals(
+                List.of("seed1 | handout1", "seed3 | handout3"), rows(report.get("seedRemovals"), "seed", "reporter"));
+    }
+
     @Test
     void gossipCountsNoMissesIfAPeerRestartsAtOnce() {
         JsonNode report =

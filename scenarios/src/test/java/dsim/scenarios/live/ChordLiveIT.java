@@ -194,7 +194,7 @@ class ChordLiveIT {
                     assertEquals("None", ask(last, lastOut, "put " + key + " v" + key));
                     Shell.Said got =
                             run("live", "chord-get", "127.0.0.1:" + ours, key, "--dialect", "f24", "--ports", list);
-                    assertTrue(got.out().contains("{value=v" + key + "}"), got.out() + got.err());
+                    assertTrue(got.out().contains(" = v" + key + "\n"), got.out() + got.err());
                 }
             }
             ring.stop();

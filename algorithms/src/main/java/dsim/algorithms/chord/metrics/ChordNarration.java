@@ -76,7 +76,7 @@ public final class ChordNarration {
     private static String result(Answered answered) {
         return answered.answer()
                 .value()
-                .map(value -> " = " + value)
+                .map(value -> " = " + String.join(", ", value.values()))
                 .orElse(answered.request().equals("get") ? ": there is no value" : "");
     }
 

@@ -62,8 +62,7 @@ public final class RequestTable {
     /** Shows a few requests in full. Of many requests, it shows the first of each kind, and counts the rest. */
     public Answer answer() {
         if (count <= BRIEF_ROWS_MAX) {
-            return Answer.of(count == 1 ? ownerInWords(rows.get(0).request) : "")
-                    .showing(table("", rows));
+            return Answer.of(count == 1 ? ownerInWords(rows.get(0)) : "").showing(table("", rows));
         }
         Set<String> kinds = new HashSet<>();
         return Answer.of("In all, the ring answers " + Numbers.counted(count, "request")
@@ -75,10 +74,11 @@ public final class RequestTable {
                                 .toList()));
     }
 
-    private String ownerInWords(Answered request) {
-        return owner(request)
+    private String ownerInWords(Row row) {
+        int hops = row.request.answer().path().size();
+        return owner(row.request)
                 .map(owner -> "The key belongs to " + owner + ", which the lookup found after "
-                        + Numbers.counted(request.answer().path().size(), "hop") + ".")
+                        + Numbers.counted(hops, "hop") + (hops == 0 ? "." : ". Its path is " + path(row) + "."))
                 .orElse("");
     }
 

@@ -115,26 +115,26 @@ public final class RingReport implements ReportObserver {
         Linked example = ImmutableList.copyOf(ring.members())
                 .get(lookup.map(shown -> members.indexOf(shown.self())).orElse(0));
         Table fingerTable = fingers.of(example);
-        Answer summary =
-                Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords(), statistics.failuresInWords());
+        Answer summary = Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords());
         sections.add(requests.table(), fingerTable, requests.answer(), Answer.of(state()));
         if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
             return sections.add(summary).build();
         }
         return sections.add(
                         new Paragraphs("", "Lookups", summary.sentences()),
-                        Answer.of(statistics.failures().value().orElse(0) > 0 ? statistics.failuresInWords() : "")
-                                .showing(fingers.brief(example)))
+                        Answer.of().showing(fingers.brief(example)))
                 .build();
     }
 
-    /** Describes the state of the ring. Of a live ring with members in other processes, only the neighbours are known. */
+    /** Judges the lookups and the ring. Of a live ring with members in other processes, only the neighbours are known. */
     private String state() {
         boolean isComplete = ring.members().stream()
                 .flatMap(member -> member.successors().stream())
                 .allMatch(ring::isObserved);
         return isComplete
-                ? "At the end, " + RingCheck.oneRing(ring, this::name).orElse("the members form one ring") + "."
+                ? (statistics.failuresInWords() + " At the end, "
+                                + RingCheck.oneRing(ring, this::name).orElse("the members form one ring") + ".")
+                        .strip()
                 : "At the end, "
                         + ChordNarration.linked(
                                 "the node", ring.members().iterator().next()) + ".";

@@ -105,7 +105,7 @@ public sealed interface LabMessage {
     record LivenessReply(Form form, String time, String asker, Address peer) implements LabMessage, Liveness.Reply {
         @Override
         public Optional<Address> author() {
-            return Optional.of(peer);
+            return Optional.of(peer).filter(address -> address.port() != 0);
         }
     }
 
@@ -113,7 +113,7 @@ public sealed interface LabMessage {
     record DeadNode(Form form, Address peer, String time, Address sender) implements LabMessage, Liveness.Report {
         @Override
         public Optional<Address> author() {
-            return Optional.of(sender);
+            return Optional.of(sender).filter(address -> address.port() != 0);
         }
     }
 

@@ -53,13 +53,13 @@ public final class DeathReports implements ReportObserver {
     private record Removal(long atNanos, String seed, PeerId dead, Optional<String> reporter) {}
 
     private final ToIntFunction<Address> fatalMisses;
-    private final PeerNames names = new PeerNames();
+
     private final List<Report> reports = new ArrayList<>();
     private final List<Removal> removals = new ArrayList<>();
     private final Set<PeerId> dead = new LinkedHashSet<>();
 
     /** The latest report of each peer, to which its next messages to the seeds belong. */
-    private final Map<Address, Report> latest = new HashMap<>();
+    private final Map<String, Report> latest = new HashMap<>();
 
     /** The sender of the report that a seed is handling. */
     private Optional<String> reporter = Optional.empty();
@@ -90,13 +90,11 @@ public final class DeathReports implements ReportObserver {
             case TIMER -> isCountingMisses = event.subject() instanceof Liveness.Timer timer && timer.countsMisses();
             case DELIVER -> {
                 isCountingMisses = false;
-                reporter = event.subject() instanceof Liveness.Report report
-                        ? Optional.of(names.sender(event, report))
-                        : Optional.empty();
+                reporter = event.subject() instanceof Liveness.Report report ? sender(event, report) : Optional.empty();
             }
             case SEND -> {
                 if (event.subject() instanceof Liveness.Report) {
-                    Optional.ofNullable(latest.get(event.node()))
+                    Optional.ofNullable(latest.get(event.node().host()))
                             .ifPresent(report -> report.seeds.add(event.peer().host()));
                 }
             }
@@ -106,8 +104,15 @@ public final class DeathReports implements ReportObserver {
         }
     }
 
+    /** Empty if the report comes from another program, and its dialect does not name the sender. */
+    private Optional<String> sender(TraceEvent delivery, Liveness.Report report) {
+        return report.author()
+                .map(Address::name)
+                .or(() -> Optional.of(delivery.peer().host()).filter(latest::containsKey));
+    }
+
     private void onObservation(TraceEvent event) {
-        names.on(event);
+
         if (event.subject() instanceof Registered registered) {
             listOf(event.node()).put(registered.peer().address(), registered.peer());
         } else if (event.subject() instanceof DeclaredDead death) {
@@ -117,7 +122,7 @@ public final class DeathReports implements ReportObserver {
                     death.neighbour(),
                     isCountingMisses ? fatalMisses.applyAsInt(event.node()) : 0,
                     new TreeSet<>());
-            latest.put(event.node(), report);
+            latest.put(event.node().host(), report);
             add(reports, report, report.dead);
         } else if (event.subject() instanceof Removed removed) {
             listOf(event.node()).remove(removed.peer().address());
@@ -149,7 +154,10 @@ public final class DeathReports implements ReportObserver {
                                 reports)
                         .with(Column.numbers("at", "time", "s"), report -> new Value.Time(report.atNanos))
                         .words("reporter", "reporter", Report::reporter)
-                        .words("dead", "dead peer", report -> names.of(report.dead.address()))
+                        .words(
+                                "dead",
+                                "dead peer",
+                                report -> report.dead.address().name())
                         .numbers("misses", "missed replies", Report::misses)
                         .words("seeds", "seeds told", report -> String.join(", ", report.seeds))
                         .build(),
@@ -159,7 +167,10 @@ public final class DeathReports implements ReportObserver {
                                 removals)
                         .with(Column.numbers("at", "time", "s"), removal -> new Value.Time(removal.atNanos))
                         .words("seed", "seed", Removal::seed)
-                        .words("dead", "dead peer", removal -> names.of(removal.dead.address()))
+                        .words(
+                                "dead",
+                                "dead peer",
+                                removal -> removal.dead.address().name())
                         .words("reporter", "reporter", Removal::reporter)
                         .build(),
                 answer());
@@ -197,7 +208,7 @@ public final class DeathReports implements ReportObserver {
     }
 
     private String inWords(Report report) {
-        String peer = names.of(report.dead.address());
+        String peer = report.dead.address().name();
         return "At " + time(report.atNanos) + ", " + report.reporter
                 + (report.misses == 0
                         ? " learns that " + peer + " has restarted"
@@ -211,18 +222,14 @@ public final class DeathReports implements ReportObserver {
     private String removalOf(PeerId peer) {
         List<Removal> own =
                 removals.stream().filter(removal -> removal.dead.equals(peer)).toList();
-        String name = names.of(peer.address());
+        String name = peer.address().name();
         if (own.isEmpty()) {
             return lists.isEmpty() ? "" : "No seed removes " + name + ".";
         }
         List<String> seeds = own.stream().map(Removal::seed).distinct().toList();
         return "By " + time(own.get(own.size() - 1).atNanos) + ", " + listed(seeds)
                 + (seeds.size() == 1 ? " has" : " have") + " removed " + name
-                + own.get(0)
-                        .reporter
-                        .filter(any -> reports.isEmpty())
-                        .map(sender -> ", which " + sender + " reported dead.")
-                        .orElse(".");
+                + (reports.isEmpty() ? ", which " + own.get(0).reporter.orElse("a peer") + " reported dead." : ".");
     }
 
     /** A peer registers with only some seeds, and its neighbours report to their own seeds. So a seed may never learn of its death. */

@@ -39,7 +39,6 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
     }
 
     private final Map<Address, Node> nodes = new HashMap<>();
-    private final PeerNames names = new PeerNames();
 
     /** For each silent peer, the neighbours that the story follows. */
     private final Map<String, Set<String>> witnesses = new HashMap<>();
@@ -52,7 +51,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
-        names.on(event);
+
         Node node = nodes.get(event.node());
         if (node == null) {
             return ImmutableMap.of();
@@ -65,7 +64,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
             node.unanswered.merge(event.peer().host(), 1, Integer::sum);
         } else if (kind == TraceEvent.Kind.DELIVER && event.subject() instanceof Liveness.Reply reply) {
             node.unanswered.remove(event.peer().host());
-            node.unanswered.remove(names.sender(event, reply));
+            reply.author().map(Address::name).ifPresent(node.unanswered::remove);
         } else if (kind == TraceEvent.Kind.TIMER
                 && event.subject() instanceof Liveness.Timer timer
                 && timer.countsMisses()) {
@@ -88,7 +87,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
             return Optional.of(ofPeer(node)
                     .news(joins > FEW ? "" : name + " joins with " + Numbers.counted(joined.links(), "link")));
         } else if (observation instanceof DeclaredDead death) {
-            String dead = names.of(death.neighbour().address());
+            String dead = death.neighbour().address().name();
             node.peers.remove(death.neighbour().address());
             Integer missed = node.unanswered.remove(dead);
             String report = missed == null
@@ -101,7 +100,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         } else if (observation instanceof Removed removed) {
             node.peers.remove(removed.peer().address());
             return Optional.of(ofSeed(node)
-                    .news(name + " removes " + names.of(removed.peer().address())));
+                    .news(name + " removes " + removed.peer().address().name()));
         }
         return Optional.empty();
     }
@@ -130,7 +129,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
     /** A hub lists only its first links. The peers at the other ends list the rest. */
     private Appearance ofPeer(Node peer) {
         return Appearance.of(nodes.size() > FEW ? "" : Numbers.counted(peer.peers.size(), "link"))
-                .links(peer.peers.stream().limit(2 * FEW).map(names::node).toList());
+                .links(peer.peers.stream().limit(2 * FEW).toList());
     }
 
     private static Appearance ofSeed(Node seed) {
