@@ -1,5 +1,6 @@
 package dsim.scenarios.diagram;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ final class LinkRecorder {
         if (isFull() || (neighbours.isEmpty() && !open.containsKey(node))) {
             return;
         }
-        Map<String, Long> before = open.getOrDefault(node, Map.of());
+        Map<String, Long> before = open.getOrDefault(node, ImmutableMap.of());
         Map<String, Long> now = new LinkedHashMap<>();
         neighbours.forEach(neighbour -> now.put(neighbour, before.getOrDefault(neighbour, nanos)));
         before.forEach((neighbour, since) -> {

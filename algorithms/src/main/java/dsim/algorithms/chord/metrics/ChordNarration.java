@@ -76,7 +76,8 @@ public final class ChordNarration {
     private static String result(Answered answered) {
         return answered.answer()
                 .value()
-                .map(value -> " = " + String.join(", ", value.values()))
+                .map(value ->
+                        " = " + (value.size() == 1 ? value.values().asList().get(0) : value))
                 .orElse(answered.request().equals("get") ? ": there is no value" : "");
     }
 

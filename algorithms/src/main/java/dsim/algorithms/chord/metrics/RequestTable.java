@@ -117,7 +117,10 @@ public final class RequestTable {
             case "get" ->
                 request.answer()
                         .value()
-                        .map(cells -> Ascii.truncate(String.join(", ", cells.values()), TEXT_MAX, "…"))
+                        .map(cells -> Ascii.truncate(
+                                String.join(", ", Iterables.filter(cells.values(), cell -> !cell.isEmpty())),
+                                TEXT_MAX,
+                                "…"))
                         .orElse("no value");
             default -> "found";
         };

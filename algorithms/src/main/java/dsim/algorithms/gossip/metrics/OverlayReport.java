@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Doubles;
 import dsim.check.Measurement;
 import dsim.check.ReportObserver;
+import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Paragraphs;
@@ -27,10 +28,13 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
     public ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.addAll(overlay.pictures());
-        sections.add(new Paragraphs(
-                "",
-                "Statistics",
-                GossipAnswer.statistics(deliveries.hops(), deliveries.redundancy(), failures.detection())));
+        ImmutableList<String> statistics =
+                GossipAnswer.statistics(deliveries.hops(), deliveries.redundancy(), failures.detection());
+        // A run in which no crash is detected is about the spreading of messages, so their cost belongs to its answer.
+        sections.add(
+                failures.detection().value().isEmpty()
+                        ? new Answer(statistics, ImmutableList.of())
+                        : new Paragraphs("", "Statistics", statistics));
         Measurement coverage = deliveries.coverageOverTime();
         if (coverage.samples() > 0) {
             sections.add(coverage(coverage));
