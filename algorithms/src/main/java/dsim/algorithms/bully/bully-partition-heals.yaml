@@ -20,7 +20,7 @@ faults:
   - {at: 10s, for: 10s, partition: {blocks: [[p1, p2, p3, p4], [p5, p6, p7, p8, p9]]}}
 
 expect:
-  - {eventually: leader-agreed, within: 5s, after: start}
+  - {eventually: leader-agreed, within: 5s, after: start, as-written: true}
   - {eventually: two-leaders, within: 10s, after: partition, as-written: true}
   - {eventually: leader-agreed, within: 8s, after: heal, says: "All running nodes agree on one leader within {value} after the partition ends."}
 

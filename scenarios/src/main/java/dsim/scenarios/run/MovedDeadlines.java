@@ -106,14 +106,14 @@ final class MovedDeadlines implements TraceSink {
                                                 !next.entry().isRandom() && now < next.from() && next.from() <= end));
     }
 
-    /** Whether a deadline has moved, and a planned fault has either overlapped it or broken the condition before it began. */
+    /** Whether the plan does not start a deadline, and a planned fault has either overlapped it or broken the condition before it began. */
     private boolean isDisturbed(long trigger, long deadline) {
         List<FaultPeriod> planned = planned();
         List<Long> events = Triggers.timesOf(claim.after(), planned);
         long written =
                 claim.after().equals(Trigger.CALM) ? events.stream().findFirst().orElse(trigger) : trigger;
         long begin = deadline - claim.within().orElseThrow().toNanos();
-        return written != begin
+        return !events.contains(begin)
                 && planned.stream().filter(fault -> fault.line().affected() > 0).anyMatch(fault -> {
                     // The scenario demands the condition in spite of a fault that is in force at the check's event.
                     // Only the fault's end is new.

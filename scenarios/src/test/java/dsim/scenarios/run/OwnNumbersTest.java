@@ -88,7 +88,7 @@ class OwnNumbersTest {
     @Test
     void theClientGreetsAllMembersOfALargerGroup() {
         assertTrue(
-                run("gcd-greetings", "nodes.m.count=6").get("answer").toString().contains("6 of 9"));
+                run("gcd-greetings", "nodes.m.count=6").get("answer").toString().contains("6 answers"));
     }
 
     @Test
