@@ -6,12 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsim.scenarios.cli.console.BuildVersion;
-import dsim.scenarios.testkit.Page;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,14 +87,21 @@ class ReleaseArchiveIT {
     }
 
     @Test
-    void containsEveryPageAndTheTargetsOfItsLinks() throws IOException {
-        for (Page page : Page.all()) {
-            Page packed = Page.read(home.resolve(Path.of("..").relativize(page.file())));
-            for (String link : packed.links()) {
-                Path target = packed.file().resolveSibling(URI.create(link).getPath());
-                assertTrue(Files.exists(target), page + ": " + link);
+    void containsTheManualWithTheTargetsOfItsLinks() throws IOException {
+        Pattern link = Pattern.compile("]\\((?!\\w+:)([^)#\\s]+)[)#]");
+        List<Path> reached = new ArrayList<>(List.of(home.resolve("README.md")));
+        for (int i = 0; i < reached.size(); i++) {
+            Path file = reached.get(i);
+            assertTrue(Files.exists(file), file.toString());
+            if (file.toString().endsWith(".md")) {
+                link.matcher(Files.readString(file))
+                        .results()
+                        .map(found -> file.resolveSibling(found.group(1)).normalize())
+                        .filter(target -> !reached.contains(target))
+                        .forEach(reached::add);
             }
         }
+        assertTrue(reached.contains(home.resolve("scenarios/docs/glossary.md")));
     }
 
     @Test
