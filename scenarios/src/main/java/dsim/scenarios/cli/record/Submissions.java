@@ -20,6 +20,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ProgramPaths;
 import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
@@ -254,7 +255,18 @@ public final class Submissions {
 
     /** A later release may write a shipped scenario differently. The record still counts if today's file gives the same run, and passes. */
     private boolean passesWithSameEvents(RecordedRun run, String seed) {
-        return read(Optional.of(seed))
+        ImmutableList.Builder<String> formerDefaults = ImmutableList.builder();
+        if (run.stored().predatesTcpModels()) {
+            formerDefaults.add("network.tcp=simple");
+        }
+        if (run.stored().origin().predatesTcpTimeout()) {
+            formerDefaults.add("network.tcp-timeout=15s");
+        }
+        if (run.stored().predatesChaosEditions()
+                && read(Optional.of(seed)).scenario().flatMap(Scenario::chaos).isPresent()) {
+            formerDefaults.add("chaos.edition=1");
+        }
+        return source.read(expected, new Overrides(formerDefaults.build(), Optional.of(seed), console.environment()))
                 .scenario()
                 .map(ScenarioRun::evaluate)
                 .filter(today -> today.outcome() == Status.PASS
