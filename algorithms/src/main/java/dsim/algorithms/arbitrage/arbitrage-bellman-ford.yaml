@@ -21,7 +21,7 @@ nodes:
   detector: {run: arbitrage, params: {feed: feed, search: bellman-ford, silence-after: 1min}}
 
 expect:
-  - {sometimes: feed-heard}
+  - {always: no-false-loops}
   - {eventually: loops-pay, within: 2s, as-written: true}   # other prices may have no cycle to check
 
 measure: [arbitrage.opportunities, arbitrage.quotes]
