@@ -49,6 +49,8 @@ class DiagramIT {
                 "4",
                 "--set",
                 "network.loss=30%",
+                "--set",
+                "expect=[{eventually: leader-agreed, within: 20s, after: crash}]",
                 "--out",
                 "run",
                 "--log",
