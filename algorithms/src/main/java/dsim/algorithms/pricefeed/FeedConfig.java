@@ -44,7 +44,7 @@ public record FeedConfig(
         @Param(value = "whether a request can name another host as subscriber", byDefault = "false")
         boolean anyHost,
 
-        @Param(value = "plays the script anew for each subscriber that asks, instead of only once", byDefault = "false")
+        @Param(value = "plays the script anew for each subscriber, instead of only once", byDefault = "false")
         boolean repeat) {
 
     /** The number of steps of a planted cycle. */

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,17 @@ import java.util.Set;
  * definite cycle whose quotes are all in one publication, and late publications contain none, so that there is a ground truth.
  *
  * <p>Timestamps follow the node's own clock. A script starts with the first request, and all subscribers share it. With {@link
- * FeedConfig#repeat}, each request starts the script for its subscriber alone, unless the script is still playing for that subscriber.
+ * FeedConfig#repeat}, each subscriber gets the whole script for itself, and gets it again if it returns after a pause.
  */
 public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer.Timer> {
 
     static final int SUBSCRIBERS = 1000;
+
+    /**
+     * A running detector repeats its request after 3 s without quotes, and must not get the same quotes twice. A request after this longer
+     * pause counts as a restart at the same port.
+     */
+    private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
 
     public enum Timer {
         PUBLICATION
@@ -51,6 +58,9 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
 
     /** The unfinished passes through the script, by the subscriber whose request began them. */
     private final Map<Address, Playback> playbacks = new LinkedHashMap<>();
+
+    /** When each subscriber has last asked for the script, or has been sent quotes. */
+    private final Map<Address, Duration> lastContact = new HashMap<>();
 
     private boolean hasPlayed;
 
@@ -88,15 +98,24 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
     }
 
     private void play(QuoteScript script, Address subscriber) {
-        if (playbacks.size()
-                >= SUBSCRIBERS) { // until then, a subscriber whose subscription has expired can resume its pass
-            playbacks.keySet().retainAll(subscribedUntil.keySet());
-        }
-        if (config.repeat() ? !playbacks.containsKey(subscriber) : !hasPlayed) {
+
+        if (config.repeat() ? begins(subscriber) : !hasPlayed) {
             hasPlayed = true;
             playbacks.put(subscriber, new Playback(script, context.uptime(), micros(context.now())));
             publish();
         }
+    }
+
+    /** Notes a request, and says whether it begins a pass of the subscriber's own. */
+    private boolean begins(Address subscriber) {
+        // While there is room, the feed remembers expired subscribers, so that they can resume their passes.
+        if (lastContact.size() > SUBSCRIBERS) {
+            lastContact.keySet().retainAll(subscribedUntil.keySet());
+            playbacks.keySet().retainAll(subscribedUntil.keySet());
+        }
+        Duration before = lastContact.put(subscriber, context.uptime());
+        return !playbacks.containsKey(subscriber)
+                && (before == null || context.uptime().minus(before).compareTo(RESTART_PAUSE) > 0);
     }
 
     /** All loopback addresses are the same host. */
@@ -135,6 +154,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
         playbacks.forEach((subscriber, playback) -> {
             List<Quote> due = playback.advanceTo(context.uptime(), config.layout());
             if (!due.isEmpty()) {
+                lastContact.put(subscriber, context.uptime());
                 send(
                         due,
                         config.repeat()

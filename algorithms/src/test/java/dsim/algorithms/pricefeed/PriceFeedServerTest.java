@@ -176,7 +176,7 @@ class PriceFeedServerTest {
     }
 
     @Test
-    void repeatsItsScriptForEachSubscriberThatAsks() {
+    void repeatsItsScriptOnlyForANewOrRestartedSubscriber() {
         Optional<QuoteScript> script = Optional.of(QuoteScript.parse("0,EUR,USD,1.1\n1,GBP,USD,1.25\n"));
         PriceFeedServer feed = new PriceFeedServer(
                 new FeedConfig(
@@ -198,7 +198,10 @@ class PriceFeedServerTest {
         feed.onMessage(ASKER, new Subscribe(ASKER));
         feed.onTimer(context.runOut(Timer.PUBLICATION));
         feed.onTimer(context.runOut(Timer.PUBLICATION));
-        feed.onMessage(ASKER, new Subscribe(THERE));
+        for (int pause : List.of(3, 3, 3, 6)) { // a running detector asks every 3 s
+            context.passTime(Duration.ofSeconds(pause));
+            feed.onMessage(ASKER, new Subscribe(THERE));
+        }
 
         assertEquals(
                 List.of(
@@ -206,7 +209,7 @@ class PriceFeedServerTest {
                         List.of(ASKER, quote(400_000, "EUR", "USD", 1.1)),
                         List.of(THERE, quote(1_000_000, "GBP", "USD", 1.25)),
                         List.of(ASKER, quote(1_400_000, "GBP", "USD", 1.25)),
-                        List.of(THERE, quote(1_400_000, "EUR", "USD", 1.1))),
+                        List.of(THERE, quote(16_400_000, "EUR", "USD", 1.1))),
                 context.take(Sent.class).stream()
                         .map(sent -> List.of(
                                 sent.to(), ((Quotes) sent.message()).quotes().get(0)))
