@@ -60,11 +60,19 @@ final class QuoteRows {
         Columns first = named.or(() -> table.sample().stream().findFirst().map(row -> positions(table, row)))
                 .orElse(new Columns(0, 1, 2, PriceColumns.of(3)));
         QuoteCells cells = new QuoteCells(table, first.time(), first.price().prices());
+        // Unless the header names the currencies, their capitals are what tells them from other columns.
+        boolean mayBeLowerCase = !table.columnsNamed(BASE).isEmpty()
+                && !table.columnsNamed(QUOTE).isEmpty();
         int rows = 0;
         for (TableRow row : table.rows()) {
             boolean omitsTime =
                     first.time() == 0 && first.base() == 1 && row.width() == 3 && QuoteCells.isCode(row.cell(0));
-            add(table, row, named.filter(at -> !omitsTime).orElseGet(() -> positions(table, row)), cells);
+            add(
+                    table,
+                    row,
+                    named.filter(at -> !omitsTime).orElseGet(() -> positions(table, row)),
+                    cells,
+                    mayBeLowerCase);
             rows++;
         }
         boolean hasBothSides = first.price().prices().size() > 1;
@@ -78,16 +86,17 @@ final class QuoteRows {
     }
 
     /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */
-    private static void add(DelimitedTable table, TableRow row, Columns at, QuoteCells cells) {
+    private static void add(DelimitedTable table, TableRow row, Columns at, QuoteCells cells, boolean mayBeLowerCase) {
         long micros = cells.micros(row, at.time());
         String pair = row.cell(at.base());
         boolean isPaired = at.base() == at.quote();
         if (isPaired && !QuoteCells.isPair(pair)) {
             throw table.mistake(row, at.base(), "expected a pair such as EUR/USD, found " + Cells.shown(pair));
         }
-        Currency base = isPaired ? QuoteCells.first(pair) : cells.currency(row, at.base());
-        Currency in =
-                isPaired ? QuoteCells.second(pair) : at.quote() < 0 ? QuoteCells.HOME : cells.currency(row, at.quote());
+        Currency base = isPaired ? QuoteCells.first(pair) : cells.currency(row, at.base(), mayBeLowerCase);
+        Currency in = isPaired
+                ? QuoteCells.second(pair)
+                : at.quote() < 0 ? QuoteCells.HOME : cells.currency(row, at.quote(), mayBeLowerCase);
         long units = at.price().units(table, row);
         List<Integer> prices = at.price().prices();
         cells.add(row, at.quote(), micros, base, in, cells.price(row, prices.get(0), units));

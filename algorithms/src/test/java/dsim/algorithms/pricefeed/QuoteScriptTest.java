@@ -46,6 +46,14 @@ class QuoteScriptTest {
                         .rows());
     }
 
+    @Test
+    void readsLowerCaseCurrenciesInNamedColumns() {
+        assertEquals(
+                "0us,EUR,USD,1.1\n",
+                QuoteScript.clean("to,from,rate\nusd,eur,1.1").text());
+        assertThrows(IllegalArgumentException.class, () -> QuoteScript.clean("to,from,rate\nGBp,EUR,90"));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
