@@ -64,6 +64,7 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
                     (node, resumed) -> node + " receives quotes again after " + seconds(resumed.after()));
 
     private final Map<Address, Integer> expiredInARow = new HashMap<>();
+    private final Map<Address, ClockWarning> clocks = new HashMap<>();
     private final Set<Address> behindFeed = new HashSet<>();
 
     /** If quotes have been in time before, then expired quotes come from a delay, and not from the clocks. */
@@ -73,13 +74,17 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
 
     @Override
     public Optional<String> apply(TraceEvent event) {
+        ClockWarning clock = clocks.computeIfAbsent(event.node(), node -> new ClockWarning());
+        clock.on(event);
         if (event.subject() instanceof CycleFound found) {
             String find = event.node().host() + " finds " + found.cycle().route();
             int times = finds.add(find, 1) + 1;
             return Optional.of(find + (times == 1 ? "" : " again (" + times + " times)") + ", factor "
                     + digits(found.cycle().factor()) + " (+"
                     + Numbers.significant(100 * found.cycle().profit(), DIGITS) + "\u00a0%)");
-        } else if (event.subject() instanceof FeedAhead ahead && behindFeed.add(event.node())) {
+        } else if (event.subject() instanceof FeedAhead ahead
+                && clock.text().isPresent()
+                && behindFeed.add(event.node())) {
             return Optional.of(
                     event.node().host() + " receives timestamps that are " + ClockWarning.amount(ahead.millis())
                             + " ahead of its clock, so cycles may be false (see --clock feed)");

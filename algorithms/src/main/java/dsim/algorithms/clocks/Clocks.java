@@ -17,7 +17,6 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Tolerance;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -149,7 +148,7 @@ public final class Clocks implements AlgorithmProvider {
                                                 Optional.of(request.config()
                                                         .format()
                                                         .zone()))
-                                        .among(List.of(request.config().master()))))
+                                        .slaveOf(request.config().master())))
                 .build();
     }
 

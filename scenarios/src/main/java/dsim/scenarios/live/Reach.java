@@ -48,9 +48,13 @@ record Reach(
         return isBlocked() || (isOverdue && !wasReached);
     }
 
-    /** Lists of members keep the peers that have ended or moved, so a refusal is normal as long as another peer has been reached. */
+    /**
+     * Lists of members keep the peers that have ended or moved, so a refusal is normal once the network is known to work. On loopback, a
+     * call in either direction shows that.
+     */
     private boolean isBlocked() {
-        return silent > 0 || failures.size() > (reached > 0 ? failures.count(DisconnectReason.REFUSED) : 0);
+        boolean networkWorks = reached > 0 || (wasReached && ThisMachine.has(listen));
+        return silent > 0 || failures.size() > (networkWorks ? failures.count(DisconnectReason.REFUSED) : 0);
     }
 
     private String counts() {

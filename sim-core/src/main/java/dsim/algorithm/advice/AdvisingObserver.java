@@ -31,6 +31,11 @@ public interface AdvisingObserver extends LiveObserver {
         return true;
     }
 
+    /** How long a server that works in rounds may leave the nodes waiting for its first message. Zero if servers answer at once. */
+    default Duration longestRound() {
+        return Duration.ZERO;
+    }
+
     /** The addresses at which the other nodes look for the members of the group. The node should listen at one of them. */
     default ImmutableList<Address> listedAddresses() {
         return ImmutableList.of();

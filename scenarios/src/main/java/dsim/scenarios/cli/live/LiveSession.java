@@ -244,7 +244,8 @@ final class LiveSession {
                 });
         run.listener(misunderstandings);
         if (!hasUsersChecks) { // regular looks would keep a scenario from becoming quiescent
-            misunderstandings.watch(() -> observer.failure().isPresent());
+            misunderstandings.watch(
+                    () -> observer.failure().isPresent(), adviser().longestRound());
         }
         return misunderstandings;
     }

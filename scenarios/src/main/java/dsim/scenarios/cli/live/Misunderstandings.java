@@ -56,6 +56,7 @@ final class Misunderstandings implements TraceSink {
     private final Set<List<Object>> reported = new HashSet<>();
 
     private Optional<Conversation> unreadable = Optional.empty();
+    private long roundNanos;
 
     /** The programs that have sent a valid message, as events name them. The most recent one is last. */
     private final Set<String> understood = new LinkedHashSet<>();
@@ -130,10 +131,12 @@ final class Misunderstandings implements TraceSink {
 
     /**
      * Looks once a second for programs whose first message is overdue. A caller always owes a message. A program that was called owes
-     * one only while the command has got nowhere, because many messages need no answer. Even then it may just be
-     * waiting for its next round, so its silence is reported without a cause.
+     * one only while the command has got nowhere, because many messages need no answer.
+     *
+     * @param round how long the silence of a program that was called is normal
      */
-    void watch(BooleanSupplier lacksResult) {
+    void watch(BooleanSupplier lacksResult, Duration round) {
+        roundNanos = round.toNanos();
         lookAt(LOOK_EVERY_NANOS, lacksResult);
     }
 
@@ -141,13 +144,27 @@ final class Misunderstandings implements TraceSink {
         host.at(nanos, () -> {
             boolean isStuck = understood.isEmpty() && lacksResult.getAsBoolean();
             unheard()
-                    .filter(this::isOverdue)
+                    .filter(each -> isOverdue(each) && !mayAwaitRound(each))
                     .filter(each ->
                             each.bytes().size() > 0 || (each.stage() == Stage.CALLED ? !each.isClosed() : isStuck))
-                    .forEach(each -> report(
-                            each, each.stage() != Stage.ACCEPTED || each.bytes().size() > 0));
+                    .forEach(each -> report(each, hasLikelyCause(each)));
             lookAt(host.nanos() + LOOK_EVERY_NANOS, lacksResult);
         });
+    }
+
+    /** A silent program may just be slow, or wait for its user to type. But in another dialect, it may expect dsim to speak first. */
+    private boolean hasLikelyCause(Conversation conversation) {
+        return conversation.bytes().size() > 0
+                || conversation.stage() == Stage.CONNECTING
+                || (conversation.stage() == Stage.CALLED
+                        && alternatives.dialects().isPresent());
+    }
+
+    private boolean mayAwaitRound(Conversation conversation) {
+        return conversation.stage() == Stage.ACCEPTED
+                && conversation.bytes().size() == 0
+                && !conversation.isClosed()
+                && host.nanos() - conversation.atNanos() < roundNanos;
     }
 
     private boolean isOverdue(Conversation conversation) {
@@ -186,12 +203,7 @@ final class Misunderstandings implements TraceSink {
                 .or(() -> unheard()
                         .filter(each -> each.stage() != Stage.CALLED)
                         .max(Comparator.comparingInt(each -> each.bytes().size())))
-                .map(each -> sentences(
-                        each,
-                        hasGivenUp
-                                || each.stage() != Stage.ACCEPTED
-                                || each.bytes().size() > 0
-                                || isOverdue(each)))
+                .map(each -> sentences(each, hasGivenUp || hasLikelyCause(each) || isOverdue(each)))
                 .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
                         .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
                 .map(cause -> failure + (failure.endsWith("?") ? " " : ". ") + cause)
@@ -220,6 +232,9 @@ final class Misunderstandings implements TraceSink {
             return ThisMachine.has(conversation.peer())
                     ? "It may be stalled"
                     : "Check the address, and whether a firewall drops the packets";
+        }
+        if (mayAwaitRound(conversation)) {
+            return "Its next round may not have begun yet. If waiting does not help, compare its --dialect";
         }
         return "It may speak another protocol"
                 + alternatives

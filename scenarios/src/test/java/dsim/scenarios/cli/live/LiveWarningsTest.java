@@ -15,18 +15,15 @@ import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.live.control.Contacts;
 import dsim.live.control.Conversation;
 import dsim.live.control.Conversation.Stage;
-import dsim.live.control.HostControl;
-import dsim.live.control.Script;
 import dsim.network.DropReason;
 import dsim.scenarios.live.PeerWatch;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,7 +74,7 @@ class LiveWarningsTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 9})
     void areAbsentWhileAClientWaitsForTheNextRound(int seconds) {
         converse(Stage.ACCEPTED, ByteString.empty(), false);
-        protocols.watch(() -> true);
+        protocols.watch(() -> true, Duration.ZERO);
 
         host.pass(seconds);
 
@@ -87,20 +84,37 @@ class LiveWarningsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "ACCEPTED, false, 1, false",
-        "CALLED, false, 1, true",
-        "CALLED, true, 0, false",
-        "CONNECTING, false, 1, false"
-    })
-    void reportALastingSilenceOnce(Stage stage, boolean isClosed, int reports, boolean isForeign) {
+    @CsvSource({"ACCEPTED, false, 1", "CALLED, false, 1", "CALLED, true, 0", "CONNECTING, false, 1"})
+    void reportALastingSilenceOnce(Stage stage, boolean isClosed, int reports) {
         converse(stage, ByteString.empty(), isClosed);
-        protocols.watch(() -> true);
+        protocols.watch(() -> true, Duration.ZERO);
 
         host.pass(60);
 
         assertEquals(reports, printed.size());
-        assertEquals(isForeign, printed.toString().contains(FOREIGN));
+        assertFalse(printed.toString().contains(FOREIGN));
+    }
+
+    @Test
+    void areAbsentIfTheOnlyPeerEndsAfterItHasCalled() {
+        host.contacts = new Contacts(ImmutableSet.of(), ImmutableMap.of(PEER, DisconnectReason.REFUSED), true);
+        watchPeers(false, PEER);
+
+        host.pass(60);
+
+        assertEquals(List.of(), printed);
+    }
+
+    @Test
+    void offerTheOtherDialectsIfACallerStaysSilent() {
+        converse(Stage.CALLED, ByteString.empty(), false);
+        new Misunderstandings(
+                        host, NODES, new Misunderstandings.Alternatives(Optional.of("--dialect"), false), printed::add)
+                .watch(() -> false, Duration.ZERO);
+
+        host.pass(60);
+
+        assertTrue(printed.toString().contains("--dialect"));
     }
 
     @ParameterizedTest
@@ -150,65 +164,5 @@ class LiveWarningsTest {
         host.pass(60);
 
         assertEquals(returns, printed.isEmpty());
-    }
-
-    private static final class VirtualHost implements HostControl<Object> {
-        private final NavigableMap<Long, Runnable> tasks = new TreeMap<>();
-        private long now;
-        Contacts contacts = new Contacts(ImmutableSet.of(), ImmutableMap.of(), false);
-        ImmutableList<Conversation> conversations = ImmutableList.of();
-
-        void pass(int seconds) {
-            long end = now + Duration.ofSeconds(seconds).toNanos();
-            while (tasks.firstKey() <= end) {
-                now = tasks.firstKey();
-                tasks.pollFirstEntry().getValue().run();
-            }
-        }
-
-        @Override
-        public long nanos() {
-            return now;
-        }
-
-        @Override
-        public void at(long nanos, Runnable task) {
-            tasks.put(nanos, task);
-        }
-
-        @Override
-        public Contacts contacts() {
-            return contacts;
-        }
-
-        @Override
-        public ImmutableList<Conversation> conversations() {
-            return conversations;
-        }
-
-        @Override
-        public long carryOut(String node, Object step) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void follow(Script script) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean isUp(String node) {
-            return true;
-        }
-
-        @Override
-        public boolean isCrashed(String node) {
-            return false;
-        }
-
-        @Override
-        public boolean isIdle() {
-            return false;
-        }
     }
 }
