@@ -95,7 +95,7 @@ public interface Programs extends AutoCloseable {
     /** The writes of a program that end in a message: none in the first part of a split write, and the whole write in its rest. */
     List<Payload> writesEndingIn(Payload message);
 
-    /** The working directory of a node, as the key {@code cwd} would name it. */
+    /** The working directory of a node, relative to the folder of its group. */
     String cwd(String node);
 
     /**

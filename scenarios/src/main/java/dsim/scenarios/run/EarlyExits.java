@@ -90,7 +90,7 @@ public final class EarlyExits implements TraceSink {
         }
         String exits = programs.size() == 1
                 ? "The program has exited at its start"
-                : "All " + programs.size() + " programs have exited at their start";
+                : (programs.size() == 2 ? "Both" : "All " + programs.size()) + " programs have exited at their start";
         String ending = programs.stream()
                 .flatMap(node -> lastLines
                         .of(node)
@@ -106,9 +106,12 @@ public final class EarlyExits implements TraceSink {
     Optional<String> missingFile(Programs programs) {
         return missingFiles.stream()
                 .findFirst()
-                .map(node ->
-                        node.host() + " did not find a file. Its working directory is '" + programs.cwd(node.host())
-                                + "', relative to the group's folder; the key 'cwd' of the group changes that");
+                .map(node -> node.host() + " did not find a file. Its working directory is "
+                        + directory(programs.cwd(node.host())) + "; the key 'cwd' of its group changes that");
+    }
+
+    private static String directory(String cwd) {
+        return (cwd.isEmpty() ? "" : "'" + cwd + "' in ") + "the group's folder (by default, the scenario's folder)";
     }
 
     /** An answer that begins with the early exits of a run that has not passed; it is empty if some program went on. */

@@ -1,6 +1,8 @@
 package dsim.scenarios.trail;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.scenarios.program.ProgramObservation;
@@ -26,7 +28,7 @@ record SplitWrites(Function<Payload, List<Payload>> writes, Verdict failure) {
 
     /** Replaces the steps of both parts by steps of the whole write, which arrives with its second part. */
     List<Step> joined(List<Step> recorded) {
-        Set<Long> fatal = messagesBeforeWrongSteps(recorded);
+        Set<Long> fatal = Sets.union(messagesBeforeWrongSteps(recorded), partsThatArrivedAlone(recorded));
         List<Step> joined = new ArrayList<>();
         for (Step step : recorded) {
             if (!(step.subject() instanceof Payload part)) {
@@ -46,6 +48,23 @@ record SplitWrites(Function<Payload, List<Payload>> writes, Verdict failure) {
             }
         }
         return joined;
+    }
+
+    /** The ids of the first parts whose rest did not arrive, for example because the program had closed the connection. */
+    private Set<Long> partsThatArrivedAlone(List<Step> recorded) {
+        Set<Long> arrived = recorded.stream()
+                .filter(step -> step.is(Kind.DELIVER))
+                .map(step -> step.event.message())
+                .collect(ImmutableSet.toImmutableSet());
+        Map<Address, Long> lastSent = new HashMap<>();
+        Set<Long> alone = new HashSet<>();
+        for (Step sent : Iterables.filter(recorded, step -> step.is(Kind.SEND))) {
+            Long before = lastSent.put(sent.node(), sent.event.message());
+            if (before != null && arrived.contains(before) && !arrived.contains(sent.event.message())) {
+                alone.add(before);
+            }
+        }
+        return alone;
     }
 
     /** The ids of the messages that nodes had received last when they raised an exception, or reported a fact of the failure. */

@@ -182,7 +182,8 @@ final class StepText {
             notes.add("sent " + Numbers.seconds((message.atNanos() - message.origin.atNanos()) / 1e9) + " ago");
         }
         if (countsRepetitions(message)) {
-            notes.add(Numbers.grouped(message.repetitionsInPhase) + " more follow");
+            notes.add((message.repetitions > message.repetitionsInPhase ? "at least " : "")
+                    + Numbers.grouped(message.repetitionsInPhase) + " more follow");
         }
         return notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")";
     }

@@ -105,6 +105,14 @@ class EffectsInTrailIT {
     }
 
     @Test
+    void showsThePartAfterWhichAProgramHasSilentlyClosedTheConnection() throws IOException {
+        lab.write("a.py", "with socket.create_server(('', 7000)).accept()[0] as link: link.recv(99)\ntime.sleep(99)");
+        lab.write("b.py", "socket.create_connection(('localhost', 7000)).sendall(b'XY')");
+
+        assertRows(1, ".*b -> a: 'X' .*", rows(PAIR.formatted("split", "", "a")));
+    }
+
+    @Test
     void countsRepetitionsSeparatelyBeforeAndAfterAFault() throws IOException {
         lab.write("a.py", "s = socket.socket(type=socket.SOCK_DGRAM)\ns.bind(('', 7000))\nwhile True: s.recv(9)");
         lab.write("b.py", """
@@ -115,7 +123,7 @@ class EffectsInTrailIT {
 
         List<String> rows = rows(PAIR.formatted("whole", "{at: 3.5s, for: 2s, cut: {from: b, to: a}}", "a"));
 
-        assertRows(1, "1.00\\d  b -> a: BEAT \\(2 more.*", rows);
+        assertRows(1, "1.00\\d  b -> a: BEAT \\(at least 2 more.*", rows);
         assertRows(1, "6.00\\d  b -> a: BEAT \\(3 more.*", rows);
     }
 

@@ -156,11 +156,11 @@ public final class ProcessPrograms implements Programs {
                 .findFirst()
                 .orElseThrow();
         try {
-            String path = Path.of(node.config().folder())
+            return Path.of(node.config().folder())
                     .toRealPath()
                     .relativize(node.launcher().cwd(node))
                     .toString();
-            return path.isEmpty() ? "." : path;
+
         } catch (IOException e) {
             throw new ProgramException("the working directory of " + name + " is gone: " + e.getMessage(), e);
         }
