@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class Shares {
 
-    private static final String DEGREES = "degrees?|deg|k|degreek";
+    private static final String DEGREES = "(node|peer|vertex|in|out)?degrees?|deg|degreek";
     private static final String NAMES =
             "(probabilit(y|ies)|fraction|share|proportion|percent|relativefreq).*|prob|p|pk|pmf|pdf|c?cdf";
     private static final String ADVICE =
@@ -31,7 +31,9 @@ final class Shares {
      * @throws TableException if the table is such a distribution
      */
     static void refuse(DelimitedTable table, boolean isChosen) {
-        ImmutableList<Integer> named = table.columnsNamed(DEGREES);
+        // A column k may also number the rows, unless another heading such as P(k) names shares.
+        ImmutableList<Integer> named =
+                table.columnsNamed(table.columnsNamed(NAMES).isEmpty() ? DEGREES : DEGREES + "|k");
         int degrees = named.isEmpty() ? 0 : named.get(0);
         List<Integer> numbers = table.columnsOf(cell -> Cells.isNumber(cell) || cell.endsWith("%"));
         List<Integer> others =

@@ -23,6 +23,8 @@ class DegreeSharesTest {
         degree,frequency/1,0.6/2,0.3/5,0.1            | --counts             | 2 | degrees or their counts
         degree,share,note/1,0.6,a/2,0.3,b/5,0.1,c     |                      | 2 | degrees or their counts
         a 0.6/b 0.3/c 0.1                             |                      | 0 | "n": 3,
+        Node degree,Probability/1,0.6/2,0.3/5,0.1     |                      | 2 | degrees or their counts
+        k,weight/1,0.6/2,0.3/3,0.1                    | --column weight      | 0 | "n": 3,
         k;P(k)/1;0,5/2;0,2/5;0,1                      |                      | 2 | degrees or their counts
         1 0.6/2 0.3/5 0.1                             |                      | 2 | degrees or their counts
         1 0.6/2 0.3/5 0.1                             | --column 2           | 0 | "n": 3,
