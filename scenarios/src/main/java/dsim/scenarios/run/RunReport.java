@@ -46,7 +46,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -131,7 +130,7 @@ public final class RunReport {
         return this;
     }
 
-    /** States that the scenario may have been changed, so that people are not shown its question. */
+    /** States that the scenario may have been changed, so that its question does not head the report. */
     public RunReport unknownOverrides() {
         areOverridesKnown = false;
         return this;
@@ -327,6 +326,14 @@ public final class RunReport {
                 + ", " + time(result.virtualNanos()) + " of " + world.time + " time";
     }
 
+    /** The question or the expected result. Only JSON contains a text that is known to be outdated. */
+    private Fact prose(String key, String label, String text) {
+        if (!areOverridesKnown) {
+            return new Fact(key, label + ", as written", text);
+        }
+        return new Fact(key, Changes.in(overrides).outdates(key) ? "" : label, text);
+    }
+
     private Facts header() {
         ImmutableList.Builder<Fact> header = ImmutableList.builder();
         if (world != World.SIMULATED) {
@@ -334,15 +341,13 @@ public final class RunReport {
         }
         header.add(new Fact("scenario", "", scenario.name()));
         header.add(new Fact("seed", "", seed(scenario.seed())));
-        Changes changes = Changes.in(overrides);
-        changes.heading(scenario).ifPresent(header::add);
-        Predicate<String> applies = key -> areOverridesKnown && !changes.outdates(key);
+        Changes.in(overrides).heading(scenario).ifPresent(header::add);
         if (!scenario.question().isEmpty()) {
             String label = world == World.SIMULATED ? "question" : "question if simulated";
-            header.add(new Fact("question", applies.test("question") ? label : "", scenario.question()));
+            header.add(prose("question", label, scenario.question()));
         }
         if (!scenario.expected().isEmpty() && world == World.SIMULATED) {
-            header.add(new Fact("expected", applies.test("expected") ? "expected" : "", scenario.expected()));
+            header.add(prose("expected", "expected", scenario.expected()));
         }
         header.add(new Fact(
                 "",

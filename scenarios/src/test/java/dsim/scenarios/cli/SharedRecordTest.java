@@ -106,6 +106,18 @@ class SharedRecordTest {
     }
 
     @Test
+    void keepsTheQuestionOfARecordThatDoesNotListItsChanges() throws IOException {
+        Files.copy(
+                Path.of("src/test/resources/releases/0.8.0/files/storm-beside-plan/run.json"),
+                directory.resolve("old.json"));
+        String question = "The leader of seven nodes crashes";
+
+        dsim("replay old.json --details --html page.html").assertSays(ExitCode.OK, question);
+        assertTrue(Files.readString(directory.resolve("page.html")).contains(question));
+        dsim("export old.json --format scenario").assertSays(ExitCode.OK, question);
+    }
+
+    @Test
     void refusesToExportAModifiedRecord() throws IOException {
         dsim(FAILING + " --out saved");
         Path record = directory.resolve("saved/run.json");

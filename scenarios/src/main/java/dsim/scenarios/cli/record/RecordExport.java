@@ -70,7 +70,7 @@ final class RecordExport {
         }
         whole.remove("scenario"); // the new file gives the name
         for (String key : Changes.PROSE) {
-            if (stored.changes().map(changes -> changes.outdates(key)).orElse(true)) {
+            if (stored.changes().filter(changes -> changes.outdates(key)).isPresent()) {
                 whole.remove(key);
             }
         }

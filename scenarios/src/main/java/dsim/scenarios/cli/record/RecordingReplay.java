@@ -131,7 +131,6 @@ public final class RecordingReplay {
             RunResult result = replay.result().run();
             RunReport report = new RunReport(command.isPresent() ? UntestedChecks.excuseAll(result) : result)
                     .in(RunReport.World.LIVE_REPLAY)
-                    .unknownOverrides()
                     .wallMillis(wallMillis);
             Optional<Document> own = addResult(report, observer, interruption);
             addFacts(report, replay);
