@@ -117,22 +117,20 @@ final class ElectionTable implements ReportObserver {
         if (costs.size() > LISTED_MAX) {
             return Multimaps.index(history.elections(), election -> election.occasion.kind()).asMap().values().stream()
                     .map(ElectionTable::costOfCause)
-                    .collect(Collectors.joining(", ", total + ". By cause: ", "."));
+                    .collect(Collectors.joining(", ", total + ": ", "."));
         }
         return history.elections().stream()
                 .map(election -> Numbers.grouped(election.messages.size()) + "\u00a0" + election.phrase())
                 .collect(Collectors.joining(", ", total + ": ", "."));
     }
 
-    /** The cost of all elections with one kind of occasion, such as {@code restart 134}. */
+    /** The cost of all elections with one kind of occasion, such as {@code 134 after restarts}. */
     private static String costOfCause(Collection<ObservedElection> alike) {
         ObservedElection first = alike.iterator().next();
         long messages =
                 alike.stream().mapToLong(election -> election.messages.size()).sum();
-        return first.occasion.kind().word() + "\u00a0" + Numbers.grouped(messages)
-                + (first.occasion.kind() == Occasion.Kind.FALSE_ALARM
-                        ? " (first by " + first.firstNode.host() + " at " + time(first) + ")"
-                        : "");
+        return Numbers.grouped(messages) + "\u00a0"
+                + (alike.size() == 1 ? first.phrase() : first.occasion.kind().plural);
     }
 
     private String costWithAcks() {

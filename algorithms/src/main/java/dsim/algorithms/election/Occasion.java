@@ -5,26 +5,31 @@ import com.google.common.base.Ascii;
 /**
  * What an election belongs to.
  *
- * @param node the node that has joined, failed or returned; for a false alarm, the leader that was still running
+ * @param node the node that has joined, failed or returned; for a partition or a false alarm, the leader that was still running
  */
 record Occasion(Kind kind, String node) {
 
     enum Kind {
-        START("at the start"),
-        JOIN("when NODE joins"),
-        CRASH("after NODE's crash"),
-        WITHDRAWAL("after NODE withdraws"),
-        RESTART("after NODE's restart"),
-        PAUSE("during NODE's pause"),
-        RESUMPTION("after NODE's pause"),
-        FALSE_ALARM("after a false alarm"),
+        START("at the start", "at the start"),
+        JOIN("when NODE joins", "when nodes join"),
+        CRASH("after NODE's crash", "after crashes"),
+        WITHDRAWAL("after NODE withdraws", "after withdrawals"),
+        RESTART("after NODE's restart", "after restarts"),
+        PAUSE("during NODE's pause", "during pauses"),
+        RESUMPTION("after NODE's pause", "after pauses"),
+        PARTITION("in a partition", "in partitions"),
+        FALSE_ALARM("after a false alarm", "after false alarms"),
         /** The leader is another program, so nothing shows whether it has crashed. */
-        SILENCE("after NODE misses its leader"),
-        OTHER_PROGRAM("because of another program");
+        SILENCE("after NODE misses its leader", "after nodes miss their leader"),
+        OTHER_PROGRAM("because of another program", "because of other programs");
 
         private final String phrase;
 
-        Kind(String phrase) {
+        /** The phrase for several elections. */
+        final String plural;
+
+        Kind(String phrase, String plural) {
+            this.plural = plural;
             this.phrase = phrase;
         }
 

@@ -7,10 +7,12 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.algorithms.election.Occasion.Kind;
+import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,6 +30,9 @@ final class Occasions {
 
     private final Set<Address> paused = new HashSet<>();
 
+    /** The nodes that a partition has separated from their leader, and that have not heard from a leader since. */
+    private final Set<Address> cutOff = new HashSet<>();
+
     /** The last return of a node since an election last began. */
     private Optional<Occasion> lastReturn = Optional.empty();
 
@@ -43,9 +48,31 @@ final class Occasions {
                 paused.remove(node);
                 lastReturn = Optional.of(occasion(Kind.RESUMPTION, node));
             }
+            case DROP -> {
+                if (event.reason().equals(DropReason.CUT.toString())) {
+                    onCut(node, event.peer());
+                }
+            }
+            case DELIVER -> {
+                if (cutOff.contains(node) && follows(node, event.peer())) {
+                    cutOff.remove(node);
+                }
+            }
             case OBSERVATION -> onObservation(node, event.subject());
             default -> {}
         }
+    }
+
+    private void onCut(Address sender, Address receiver) {
+        if (follows(sender, receiver)) {
+            cutOff.add(sender);
+        } else if (follows(receiver, sender)) {
+            cutOff.add(receiver);
+        }
+    }
+
+    private boolean follows(Address node, Address leader) {
+        return Objects.equals(leader, nodes.get(leaders.get(node)));
     }
 
     private void onObservation(Address node, Object observation) {
@@ -68,6 +95,7 @@ final class Occasions {
 
     private void settle(Address node, ProcessId leader) {
         unsettled.remove(node);
+        cutOff.remove(node);
         leaders.put(node, leader);
     }
 
@@ -90,6 +118,8 @@ final class Occasions {
             return unsettled.get(leader);
         } else if (paused.contains(leader)) {
             return occasion(Kind.PAUSE, leader);
+        } else if (missesLeader && cutOff.contains(node)) {
+            return occasion(Kind.PARTITION, leader);
         }
         return isForStranger ? occasion(Kind.OTHER_PROGRAM, node) : returned.orElse(occasion(Kind.FALSE_ALARM, leader));
     }

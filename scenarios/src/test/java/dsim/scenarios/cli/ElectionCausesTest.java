@@ -24,6 +24,7 @@ class ElectionCausesTest {
         ring  | faults: [{at: 5s, crash: leader, for: 10s}] | crash, restart
         bully | faults: [{at: 5s, crash: p1, for: 1s}]      | start, restart
         bully | faults: [{at: 5s, pause: leader, for: 10s}] | start, pause, resumption
+        bully | faults: [{at: 5s, partition: {of: p, into: 2}}] | start, partition
         bully | workload: [{at: 5s, do: elect, node: p2}]   | start, false alarm
         ring  | workload: [{at: 5s, do: elect, node: p2}]   | false alarm
         """)

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class LossConclusion {
 
     private static final double RELIABLE_SHARE = 0.9;
-    private static final String RELIABLE = "agrees in 9 of 10 runs";
+    private static final String RELIABLE = "agrees in at least 9 of 10 runs";
 
     private LossConclusion() {}
 
