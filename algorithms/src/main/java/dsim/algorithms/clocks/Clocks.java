@@ -122,7 +122,7 @@ public final class Clocks implements AlgorithmProvider {
                         mode -> mode.port(config -> MASTER_PORT)
                                 .options(LiveClock.CourseOptions.class)
                                 .scenario(LiveClock.CourseOptions::master)
-                                .observer(request -> new LiveMaster()))
+                                .observer(request -> new LiveMaster(request.config())))
                 .build();
     }
 

@@ -24,6 +24,19 @@ final class LiveMaster implements AdvisingObserver {
 
     private final Map<Address, Offsets> slaves = new LinkedHashMap<>();
     private Duration allCorrections = Duration.ZERO;
+    private final CourseMaster.Config config;
+
+    LiveMaster(CourseMaster.Config config) {
+        this.config = config;
+    }
+
+    /** A slave that has to be asked is silent for up to one round. The second round leaves time for its answer. */
+    @Override
+    public Duration longestRound() {
+        return config.format().dialect() == CourseFormat.Dialect.ASK
+                ? config.every().multipliedBy(2)
+                : Duration.ZERO;
+    }
 
     @Override
     public void on(TraceEvent event) {

@@ -31,7 +31,7 @@ public interface AdvisingObserver extends LiveObserver {
         return true;
     }
 
-    /** How long a server that works in rounds may leave the nodes waiting for its first message. Zero if servers answer at once. */
+    /** How long a partner may stay silent at first, because it waits for the next round. Zero if the protocol has no rounds. */
     default Duration longestRound() {
         return Duration.ZERO;
     }

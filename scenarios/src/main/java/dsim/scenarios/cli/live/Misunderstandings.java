@@ -133,7 +133,7 @@ final class Misunderstandings implements TraceSink {
      * Looks once a second for programs whose first message is overdue. A caller always owes a message. A program that was called owes
      * one only while the command has got nowhere, because many messages need no answer.
      *
-     * @param round how long the silence of a program that was called is normal
+     * @param round how long a connected program may be silent because it waits for a round
      */
     void watch(BooleanSupplier lacksResult, Duration round) {
         roundNanos = round.toNanos();
@@ -161,9 +161,8 @@ final class Misunderstandings implements TraceSink {
     }
 
     private boolean mayAwaitRound(Conversation conversation) {
-        return conversation.stage() == Stage.ACCEPTED
+        return conversation.stage() != Stage.CONNECTING
                 && conversation.bytes().size() == 0
-                && !conversation.isClosed()
                 && host.nanos() - conversation.atNanos() < roundNanos;
     }
 
@@ -203,7 +202,13 @@ final class Misunderstandings implements TraceSink {
                 .or(() -> unheard()
                         .filter(each -> each.stage() != Stage.CALLED)
                         .max(Comparator.comparingInt(each -> each.bytes().size())))
-                .map(each -> sentences(each, hasGivenUp || hasLikelyCause(each) || isOverdue(each)))
+                .map(each -> !hasGivenUp && mayAwaitRound(each)
+                        ? sentences(each, false) + ". Its next round may not have begun yet"
+                                + alternatives
+                                        .dialects()
+                                        .map(option -> ". If waiting does not help, try another " + option)
+                                        .orElse("")
+                        : sentences(each, hasGivenUp || hasLikelyCause(each) || isOverdue(each)))
                 .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
                         .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
                 .map(cause -> failure + (failure.endsWith("?") ? " " : ". ") + cause)
@@ -233,9 +238,7 @@ final class Misunderstandings implements TraceSink {
                     ? "It may be stalled"
                     : "Check the address, and whether a firewall drops the packets";
         }
-        if (mayAwaitRound(conversation)) {
-            return "Its next round may not have begun yet. If waiting does not help, compare its --dialect";
-        }
+
         return "It may speak another protocol"
                 + alternatives
                         .dialects()

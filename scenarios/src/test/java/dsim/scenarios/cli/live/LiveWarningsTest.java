@@ -105,6 +105,18 @@ class LiveWarningsTest {
         assertEquals(List.of(), printed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ACCEPTED, false", "ACCEPTED, true", "CALLED, false"})
+    void blameNobodyWithinALongRound(Stage stage, boolean isClosed) {
+        converse(stage, ByteString.empty(), isClosed);
+        protocols.watch(() -> true, Duration.ofMinutes(1));
+
+        host.pass(50);
+
+        assertEquals(List.of(), printed);
+        assertFalse(protocols.explained("no time", false).contains(FOREIGN));
+    }
+
     @Test
     void offerTheOtherDialectsIfACallerStaysSilent() {
         converse(Stage.CALLED, ByteString.empty(), false);
