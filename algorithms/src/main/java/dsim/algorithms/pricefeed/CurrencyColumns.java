@@ -119,6 +119,7 @@ final class CurrencyColumns {
         used.add(time);
         bases.ifPresent(used::add);
         return cells.table(
+                false,
                 Numbers.counted(quotes, "quote") + " in " + Numbers.counted(prices.size(), "column") + meaning()
                         + "; " + table.summary(List.of(), rows)
                         + (missing == 0 ? "" : "; " + Numbers.counted(missing, "cell") + " without a price")

@@ -256,7 +256,7 @@ final class QuoteCells {
     }
 
     /** The quotes in the order of the file. Quotes with dates are sorted, since banks list the newest first or one market after another. */
-    QuoteTable table(String summary) {
+    QuoteTable table(boolean isPlain, String summary) {
         if (hasDates) {
             quotes.sort(Comparator.comparingLong(Quote::micros));
         }
@@ -269,6 +269,7 @@ final class QuoteCells {
         return new QuoteTable(
                 new QuoteScript(rows.build()),
                 hasDates ? quotes.get(0).micros() : 0,
-                summary + (hasDates ? "; in the order of their dates" : ""));
+                summary + (hasDates ? "; in the order of their dates" : ""),
+                isPlain);
     }
 }

@@ -76,13 +76,13 @@ final class QuoteRows {
             rows++;
         }
         boolean hasBothSides = first.price().prices().size() > 1;
-        return cells.table(table.summary(named.map(Columns::used).orElse(List.of()), rows)
-                + (isFile ? cells.review(first.time(), first.used(), hasBothSides) : "")
+        String remarks = (isFile ? cells.review(first.time(), first.used(), hasBothSides) : "")
                 + (hasBothSides && !table.hasHeader() ? "; the last two columns taken as bid and ask" : "")
                 + (hasBothSides ? "; a currency is sold at the bid and bought at the ask" : "")
-                + (first.quote() < 0
-                        ? "; all against one unnamed currency, here XXX, so that they form no cycle"
-                        : ""));
+                + (first.quote() < 0 ? "; all against one unnamed currency, here XXX, so that they form no cycle" : "");
+        return cells.table(
+                remarks.isEmpty() && table.isWhole(rows),
+                table.summary(named.map(Columns::used).orElse(List.of()), rows) + remarks);
     }
 
     /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */

@@ -55,6 +55,7 @@ public record QuoteScript(ImmutableList<Row> rows) {
                         .map(quote ->
                                 quote.micros() + "us," + quote.base() + "," + quote.in() + "," + quote.price() + "\n")
                         .collect(Collectors.joining()),
-                table.summary());
+                table.summary(),
+                table.isPlain());
     }
 }

@@ -5,8 +5,9 @@ package dsim.algorithms.pricefeed;
  *
  * @param originMicros the time from which a report counts: the first date, or 0 if times are numbers
  * @param summary what was read and what was left out
+ * @param isPlain whether nothing was left out or assumed, so that the summary is no reason for a warning
  */
-public record QuoteTable(QuoteScript script, long originMicros, String summary) {
+public record QuoteTable(QuoteScript script, long originMicros, String summary, boolean isPlain) {
 
     static final String COLUMNS = "time,base,quote,price";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dsim.algorithms.pricefeed.QuoteScript.Row;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,18 @@ class QuoteScriptTest {
                 List.of(row(0, 0, 1.1), row(0, 0, 1.2)),
                 QuoteScript.parse("base,quote,price\r\nEUR,USD,1.1\r\nEUR,USD,1.2")
                         .rows());
+    }
+
+    @Test
+    void isPlainUnlessSomethingIsLeftOut() {
+        assertEquals(
+                List.of(true, false, false),
+                Stream.of(
+                                "base,quote,price\nEUR,USD,1.1",
+                                "My rates\nbase,quote,price\nEUR,USD,1.1",
+                                "base,quote,price,volume\nEUR,USD,1.1,7")
+                        .map(text -> QuoteScript.clean(text).isPlain())
+                        .toList());
     }
 
     @Test

@@ -211,6 +211,11 @@ public final class DelimitedTable {
                 + (comments <= 0 ? "" : "; " + Numbers.counted(comments, "line") + " skipped as comments");
     }
 
+    /** Whether so many rows are all that the file contains, apart from its header and comments. */
+    public boolean isWhole(int used) {
+        return used == Iterables.size(body) && layout.titles() == 0;
+    }
+
     /** A further clause of the {@link #summary} that names the columns with values that were not read; empty if there are none. */
     public String unused(List<Integer> used) {
         ImmutableList<TableRow> sample = sample();

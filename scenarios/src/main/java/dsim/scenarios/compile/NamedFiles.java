@@ -72,7 +72,10 @@ final class NamedFiles {
                 if (table.isEmpty()) {
                     return false;
                 }
-                scope.diagnostics().warning(value.place(), "read " + table.get().summary());
+                if (!table.get().isPlain()) {
+                    scope.diagnostics()
+                            .warning(value.place(), "read " + table.get().summary());
+                }
                 params.put(
                         key,
                         params.keyPlace(key),
