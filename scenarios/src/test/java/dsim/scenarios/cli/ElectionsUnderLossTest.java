@@ -84,6 +84,16 @@ class ElectionsUnderLossTest {
     }
 
     @Test
+    void doesNotTakeAMeanWithoutAnIntervalForExact() {
+        String options = "--loss 3% --sizes 6 --seeds 1..20";
+
+        String answer = json(options).get("answer").toString();
+
+        assertTrue(answer.contains("ring+probes or Bully"), answer);
+        measure(options + " --brief").assertSays(ExitCode.OK, "31.9 (few runs)");
+    }
+
+    @Test
     void namesNoWinnerIfAllMessagesAreLost() {
         JsonNode report = json("--loss 100% --sizes 3 --seeds 1..10");
 

@@ -54,15 +54,16 @@ final class LossConclusion {
     private static Optional<String> cheapest(Collection<LossResult> rivals) {
         List<LossResult> reliable = rivals.stream()
                 .filter(result -> isReliable(result.agreed()))
-                .sorted(Comparator.comparingDouble(result -> result.messages().mean()))
+                .sorted(Comparator.comparingDouble(
+                        result -> result.messages().estimate().mean()))
                 .toList();
         return reliable.stream()
                 .findFirst()
                 .map(best -> reliable.stream()
-                        .filter(other -> other.messages().mean()
-                                        == best.messages().mean()
-                                || other.messages().low() <= best.messages().high())
+                        .filter(other ->
+                                other.messages().least() <= best.messages().most())
                         .map(LossResult::name)
-                        .collect(Collectors.joining(" or ")));
+                        .toList())
+                .map(names -> String.join(" or ", names) + (names.size() > 1 ? " (too close to tell)" : ""));
     }
 }

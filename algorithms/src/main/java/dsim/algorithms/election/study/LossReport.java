@@ -83,7 +83,11 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private static Chart messagesChart(List<LossResult> ofSize) {
-        return chart("Messages of a run", Axis.log("messages"), ofSize, LossResult::messages)
+        return chart(
+                        "Messages of a run",
+                        Axis.log("messages"),
+                        ofSize,
+                        result -> result.messages().estimate())
                 .caption(
                         "The mean of all runs with its 95 % interval, including acknowledgements and probes. A failed election may be cheap only because it has stopped early.")
                 .build();
@@ -139,6 +143,12 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 .words("", "algorithm", LossResult::name);
     }
 
+    private static Value cell(RunMean mean, DoubleFunction<String> format) {
+        return mean.needsMoreSeeds()
+                ? Value.of(format.apply(mean.estimate().mean()) + " (few runs)")
+                : cell(mean.estimate(), format);
+    }
+
     /** A form of an estimate that is short enough for three in a line, such as {@code 70.3 (65.5–74.7)}. */
     private static Value cell(Estimate estimate, DoubleFunction<String> format) {
         if (Double.isNaN(estimate.mean())) {
@@ -171,8 +181,9 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 .numbers("runs", "runs", result -> result.agreed().trials())
                 .numbers("agreed", "agreed", result -> result.agreed().hits());
         addEstimate(table, "agreementPercent", "agreement", "%", LossResult::agreement);
-        addEstimate(table, "messages", "messages", "", LossResult::messages);
-        addEstimate(table, "millis", "time", "ms", LossResult::millis);
+        addEstimate(
+                table, "messages", "messages", "", result -> result.messages().estimate());
+        addEstimate(table, "millis", "time", "ms", result -> result.millis().estimate());
         return withKinds(table).build();
     }
 
@@ -205,6 +216,6 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                                 + " s. Later probes, and the false alarms that they may cause, are not counted.",
                         "Every message counts when it is sent, even if it is lost or goes to the crashed leader. Unlike in the textbooks, acknowledgements (ACKs), probes and their answers count too.",
                         "The messages are the mean of all runs. The time to agreement is the mean of the runs that have agreed.",
-                        "Parentheses contain 95 % intervals. A mean has none if nearly all runs have the same value, or if there are too few runs."));
+                        "Parentheses contain 95 % intervals. A mean has none if all runs have the same value. If it says 'few runs', add seeds with --seeds."));
     }
 }

@@ -2,9 +2,7 @@ package dsim.algorithms.election.study;
 
 import dsim.algorithms.election.study.LossTrial.Run;
 import dsim.document.Value.Estimate;
-import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Proportion;
-import dsim.reports.stats.Summary;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -18,8 +16,8 @@ import java.util.function.ToDoubleFunction;
 record LossResult(
         LossTrial trial,
         Proportion agreed,
-        Estimate messages,
-        Estimate millis,
+        RunMean messages,
+        RunMean millis,
         double election,
         double acks,
         double probes) {
@@ -32,17 +30,11 @@ record LossResult(
         return new LossResult(
                 trial,
                 new Proportion(millis.length, runs.size()),
-                estimate(runs.stream().mapToDouble(Run::messages).toArray()),
-                estimate(millis),
+                RunMean.of(runs.stream().mapToDouble(Run::messages).toArray()),
+                RunMean.of(millis),
                 mean(runs, Run::election),
                 mean(runs, Run::acks),
                 mean(runs, Run::probes));
-    }
-
-    private static Estimate estimate(double[] values) {
-        return values.length == 0
-                ? new Estimate(Double.NaN, Double.NaN, Double.NaN)
-                : MeanInterval.of(Summary.of(values), MeanInterval.Kind.AMOUNT).estimate();
     }
 
     private static double mean(List<Run> runs, ToDoubleFunction<Run> value) {
