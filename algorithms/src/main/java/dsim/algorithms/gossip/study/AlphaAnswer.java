@@ -107,6 +107,9 @@ final class AlphaAnswer {
         return name + " builds a power law, with α\u00a0=\u00a0"
                 + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " for " + Numbers.grouped(fit.n())
                 + " peers ("
+                + interval(fit)
+                        .map(ends -> ("95 % CI " + ends).replace(' ', '\u00a0') + ", ")
+                        .orElse("")
                 + fit.study()
                         .flatMap(PowerLawStudy::bootstrap)
                         .map(test -> PValue.text(test.p(), test.samples()))
@@ -153,12 +156,14 @@ final class AlphaAnswer {
     }
 
     private static String estimate(DegreeFit fit) {
-        PowerLawStudy study = fit.study().orElseThrow();
-        return Numbers.fixed(study.fit().alpha(), 2)
-                + study.interval()
-                        .map(interval -> " (" + Numbers.fixed(interval.low(), 2) + " to "
-                                + Numbers.fixed(interval.high(), 2) + ")")
-                        .orElse("");
+        return Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2)
+                + interval(fit).map(ends -> " (" + ends + ")").orElse("");
+    }
+
+    private static Optional<String> interval(DegreeFit fit) {
+        return fit.study()
+                .flatMap(PowerLawStudy::interval)
+                .map(ends -> Numbers.fixed(ends.low(), 2) + " to " + Numbers.fixed(ends.high(), 2));
     }
 
     private static String theory(DegreeFit fit) {
