@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Value;
-import dsim.scenarios.model.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,11 +42,9 @@ public record Changes(ImmutableMap<String, String> values) {
         return !values.isEmpty() && !values.containsKey(key);
     }
 
-    /** The fact that heads a report in place of the question; empty if the scenario has no outdated question. */
-    public Optional<Fact> heading(Scenario scenario) {
-        return outdates("question") && !scenario.question().isEmpty()
-                ? Optional.of(new Fact("", "changed", toString()))
-                : Optional.empty();
+    /** The fact that heads a report in place of the question; empty if nothing was changed, or if there is a new question. */
+    public Optional<Fact> heading() {
+        return outdates("question") ? Optional.of(new Fact("", "changed", toString())) : Optional.empty();
     }
 
     @Override

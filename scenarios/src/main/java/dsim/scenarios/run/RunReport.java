@@ -341,7 +341,7 @@ public final class RunReport {
         }
         header.add(new Fact("scenario", "", scenario.name()));
         header.add(new Fact("seed", "", seed(scenario.seed())));
-        Changes.in(overrides).heading(scenario).ifPresent(header::add);
+        Changes.in(overrides).heading().ifPresent(header::add);
         if (!scenario.question().isEmpty()) {
             String label = world == World.SIMULATED ? "question" : "question if simulated";
             header.add(prose("question", label, scenario.question()));

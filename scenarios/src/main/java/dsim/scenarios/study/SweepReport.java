@@ -329,7 +329,7 @@ public final class SweepReport {
     private Facts header() {
         ImmutableList.Builder<Fact> facts = ImmutableList.builder();
         facts.add(new Fact("scenario", "", scenario.name()));
-        Changes.in(overrides).heading(scenario).ifPresent(facts::add);
+        Changes.in(overrides).heading().ifPresent(facts::add);
         facts.add(new Fact("complete", "", result.isComplete()));
         facts.add(new Fact("seeds", "", result.plan().seeds().toString()));
         facts.add(new Fact("runs", "", result.count()));

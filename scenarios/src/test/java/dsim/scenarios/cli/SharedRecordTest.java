@@ -118,6 +118,14 @@ class SharedRecordTest {
     }
 
     @Test
+    void showsTheChangesOfAScenarioWithoutAQuestion() throws IOException {
+        Files.writeString(directory.resolve("ring.yaml"), "stop: {at: 1s}\nnodes: {p: {run: ring, count: 3}}\n");
+
+        dsim("run ring.yaml --set nodes.p.run=bully --out saved --brief").assertSays(ExitCode.OK, "nodes.p.run=bully");
+        dsim("replay saved --brief").assertSays(ExitCode.OK, "nodes.p.run=bully");
+    }
+
+    @Test
     void refusesToExportAModifiedRecord() throws IOException {
         dsim(FAILING + " --out saved");
         Path record = directory.resolve("saved/run.json");
