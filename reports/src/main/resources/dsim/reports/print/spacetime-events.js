@@ -20,8 +20,27 @@ function readable(text) {
 /** Whether the text of an event is a record as a whole. Other texts come from programs. */
 const isRecord = (run, event) => /^[A-Z]\w*\[.*[\]…]$/.test(content(run, event));
 
+/** Whether a text contains a record within a record or a list, which is hard to read on one line. */
+const isNested = text => /\[.*\b[A-Z]\w*\[[a-z]\w*=/.test(text);
+
+/** A readable text, in which a nested record has a line for each field, indented by its depth. Lists of plain values stay on one line. */
+function outline(text) {
+  if (!isNested(text)) return readable(text);
+  let depth = 0;
+  return readable(text).replace(/ ?\((?:(?!: )[^()])*\)|\{[^{}]*\}|( ?\(|\)|, )/g, (plain, mark) => {
+    if (!mark) return plain;
+    depth = Math.max(0, depth + (mark === ')' ? -1 : mark === ', ' ? 0 : 1));
+    return mark === ')' ? '' : '\n' + '\u2003'.repeat(depth);
+  });
+}
+
 /** The subject of an event, in readable form. */
 const inPlainWords = (run, event) => isRecord(run, event) ? readable(content(run, event)) : content(run, event);
+
+/** Whether the subject of an event is a nested record. A sentence only names such a record, and its fields appear below the sentence. */
+const hasOutline = (run, event) => isRecord(run, event) && isNested(content(run, event));
+
+const recordName = (run, event) => inWords(content(run, event).split('[')[0]);
 
 /** Whether the fields of an event appear only when it is selected, because the algorithm tells its story in its own words. */
 const hidesFields = (run, event) => isRecord(run, event) && (run.sentences.size > 0 || run.scene.hasNews);
@@ -34,11 +53,9 @@ function identity(run, event) {
     for (let i = 0, sent = 0; i < run.kind.length; i++) {
       if (run.kind[i] !== run.SEND) continue;
       const step = run.steps[sent++];
-      if (step) {
-        const key = (run.node[i] * run.nodes.length + run.link[i]) * run.names.length + run.name[i];
-        run.number[i] = (last.get(key) || 0) + step;
-        last.set(key, run.number[i]);
-      }
+      const key = (run.node[i] * run.nodes.length + run.link[i]) * run.names.length + run.name[i];
+      run.number[i] = (last.get(key) || 0) + (step >>> 1 ^ -(step & 1));
+      last.set(key, run.number[i]);
     }
   }
   return `${run.nodes[run.node[event]]}->${run.nodes[run.link[event]]} ${run.names[run.name[event]]}`
@@ -48,24 +65,25 @@ function identity(run, event) {
 function short(run, event) {
   const kind = run.kinds[run.kind[event]];
   if (!['observation', 'timer', 'action'].includes(kind)) return kind;
-  return hidesFields(run, event) ? inWords(content(run, event).split('[')[0]) : inPlainWords(run, event).slice(0, 60);
+  return hidesFields(run, event) ? recordName(run, event) : inPlainWords(run, event).slice(0, 60);
 }
 
 function sentence(run, event) {
   const node = run.nodes[run.node[event]], kind = run.kinds[run.kind[event]], sent = run.link[event];
+  const subject = hasOutline(run, event) ? `“${recordName(run, event)}”` : inPlainWords(run, event);
   switch (kind) {
     case 'send': return `${node} sends ${identity(run, event)}`;
     case 'deliver': return `${node} receives ${identity(run, sent)}`;
     case 'drop': return `${identity(run, sent)} is lost: ${run.names[run.name[event]]}`;
-    case 'timer': return `the timer ${inPlainWords(run, event)} of ${node} fires`;
-    case 'observation': return isRecord(run, event) && run.sentences.get(event) || `${node} reports ${inPlainWords(run, event)}`;
-    case 'storage': return `${node} uses its storage: ${inPlainWords(run, event)}`;
-    case 'action': return `a client requests at ${node}: ${inPlainWords(run, event)}`;
+    case 'timer': return `the timer ${subject} of ${node} fires`;
+    case 'observation': return isRecord(run, event) && run.sentences.get(event) || `${node} reports ${subject}`;
+    case 'storage': return `${node} uses its storage: ${subject}`;
+    case 'action': return `a client requests at ${node}: ${subject}`;
     case 'start': return `${node} starts`;
-    case 'crash': return `${node} ${inPlainWords(run, event) === 'power-loss' ? 'loses power' : 'crashes'}`;
+    case 'crash': return `${node} ${subject === 'power-loss' ? 'loses power' : 'crashes'}`;
     case 'pause': return `${node} is paused`;
     case 'resume': return `${node} resumes`;
-    default: return `${node}: ${kind} ${inPlainWords(run, event)}`;
+    default: return `${node}: ${kind} ${subject}`;
   }
 }
 

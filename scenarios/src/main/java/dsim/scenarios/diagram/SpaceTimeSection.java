@@ -113,8 +113,9 @@ final class SpaceTimeSection {
                 links.putVarint(nodeNames.position(event.peer));
                 names.putVarint(event.name);
                 long key = ((long) node << 40) + ((long) event.peer << 16) + event.name;
-                steps.putVarint(event.number == 0 ? 0 : event.number - numbers.getOrDefault(key, 0));
-                numbers.merge(key, event.number, Math::max);
+                int rise = event.number - numbers.getOrDefault(key, 0); // the numbers begin again with each connection
+                steps.putVarint(rise << 1 ^ rise >> 31);
+                numbers.put(key, event.number);
             } else if (kind == Kind.TIMER) {
                 links.putVarint(event.index - event.cause.index);
             }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -289,6 +290,30 @@ class PictureIT {
         assertTrue(
                 seen.get(3).asString().contains("remove breezyreid"),
                 seen.get(3).asString());
+    }
+
+    @Test
+    void showsANestedMessageFieldByField() throws Exception {
+        run("chord-paper-ring");
+
+        JsonNode seen =
+                open("Array.from({length: 80}, () => (press('j'), document.querySelector('.detail').innerText))");
+
+        List<String> details = texts(seen.get(0));
+        assertTrue(details.stream().anyMatch(text -> text.contains("\n\u2003\u2003id: 54")), details.toString());
+        Pattern nested = Pattern.compile("\\(\\w+: [^)\\n]*\\(\\w+: ");
+        assertEquals(List.of(), details.stream().filter(nested.asPredicate()).toList());
+    }
+
+    /** The client connects three times, and each connection counts its messages from 1. */
+    @Test
+    void numbersTheMessagesOfLaterConnections() throws Exception {
+        run("bitcoin-lab");
+
+        List<String> messages = texts(open("(press('0'), visible().messages)").get(0));
+
+        assertEquals(3, Collections.frequency(messages, "peer->client Version#1"), messages.toString());
+        assertEquals(3, Collections.frequency(messages, "peer->client Other#2"), messages.toString());
     }
 
     @Test
