@@ -1,8 +1,6 @@
 scenario: bitcoin-side-branch
 format: 1
-question: >
-  Eight nodes have a regtest chain up to height 150. A client redirects the coinbase output of block 151, mines the block again and
-  submits it. Do the nodes accept it, and do they keep it when a node with the original chain joins?
+question: A client redirects the reward of a block and mines it again. Do nodes keep it?
 expected: >
   A coinbase output is not protected by a signature, and the proof of work is valid, so all eight nodes accept the block. The new node
   has the original block 151 and more blocks on top of it, hence more work: all eight nodes switch to that chain within seconds.

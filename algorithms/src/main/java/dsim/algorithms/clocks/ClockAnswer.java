@@ -26,6 +26,7 @@ final class ClockAnswer implements ReportObserver {
     private final TrueClocks clocks;
     private final Map<Address, Reading> first = new HashMap<>();
     private final Map<Address, Duration> firstCorrections = new HashMap<>();
+    private boolean hasMaster;
 
     /** Observes a run, whose events the clocks receive themselves. */
     ClockAnswer(TrueClocks clocks) {
@@ -38,6 +39,8 @@ final class ClockAnswer implements ReportObserver {
             first.computeIfAbsent(event.node(), node -> TrueClocks.reading(event, read));
         } else if (event.subject() instanceof Corrected corrected) {
             firstCorrections.putIfAbsent(event.node(), corrected.by());
+        } else if (event.subject() instanceof ClockObservation.BecameMaster) {
+            hasMaster = true;
         }
     }
 
@@ -60,11 +63,17 @@ final class ClockAnswer implements ReportObserver {
                             + Numbers.seconds(clocks.offsets().value().orElseThrow() / 1e3) + " off the true time."));
         }
         Table table = table();
-        return ImmutableList.of(table, Answer.of(difference).showing(table));
+        String aim = hasMaster && hasBounds()
+                ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."
+                : "";
+        return ImmutableList.of(table, Answer.of(difference, aim).showing(table));
+    }
+
+    private boolean hasBounds() {
+        return clocks.latest().values().stream().anyMatch(Reading::hasBound);
     }
 
     private Table table() {
-        boolean hasBounds = clocks.latest().values().stream().anyMatch(Reading::hasBound);
         return Table.of("", "Errors against the true time", clocks.latest().entrySet())
                 .words("", "clock", clock -> clock.getKey().host())
                 .numbers(
@@ -80,7 +89,7 @@ final class ClockAnswer implements ReportObserver {
                 .numbers("", "at the end", clock -> signed(clock.getValue().offsetNanos()))
                 .numbers(
                         "",
-                        hasBounds ? "claimed bound" : "",
+                        hasBounds() ? "claimed bound" : "",
                         clock -> Optional.of(clock.getValue())
                                 .filter(Reading::hasBound)
                                 .map(reading -> Numbers.seconds(reading.boundNanos() / NANOS)))

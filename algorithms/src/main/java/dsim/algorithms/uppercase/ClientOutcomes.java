@@ -1,5 +1,6 @@
 package dsim.algorithms.uppercase;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
@@ -21,6 +22,7 @@ import java.util.Map;
 final class ClientOutcomes implements ReportObserver {
 
     private static final int SENTENCES_MAX = 4;
+    private static final int TEXT_MAX = 80;
 
     private final Deployment<ClientConfig> run;
     private final Map<Address, Long> askedAtNanos = new HashMap<>();
@@ -34,14 +36,14 @@ final class ClientOutcomes implements ReportObserver {
     public void on(TraceEvent event) {
         if (event.subject() instanceof Asked) {
             askedAtNanos.put(event.node(), event.timeNanos());
-        } else if (event.subject() instanceof Answered) {
-            add(event, "has its answer", "");
+        } else if (event.subject() instanceof Answered answered) {
+            add(event, "has its answer", ": \"" + Ascii.truncate(answered.text().strip(), TEXT_MAX, "…") + "\"");
         } else if (event.subject() instanceof Failed failed) {
             add(event, "gives up", ": " + failed.reason());
         }
     }
 
-    private void add(TraceEvent event, String outcome, String reason) {
+    private void add(TraceEvent event, String outcome, String detail) {
         Long since = askedAtNanos.remove(event.node());
         for (Deployment.NodeGroup<ClientConfig> group : run.groups()) {
             if (since != null
@@ -49,7 +51,7 @@ final class ClientOutcomes implements ReportObserver {
                     && group.nodes().contains(event.node())) {
                 sentences.add("Over " + group.config().transport() + ", "
                         + event.node().host() + " " + outcome + " after "
-                        + Numbers.seconds((event.timeNanos() - since) / 1e9) + reason + ".");
+                        + Numbers.seconds((event.timeNanos() - since) / 1e9) + detail + ".");
             }
         }
     }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -40,6 +41,24 @@ class LabAnswersTest {
                         .collect(Collectors.joining(" | "))
                         .replace('\u00a0', ' '))
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        chord-join-and-query           | nodes.n.count=16 nodes.n.params.bits=8    | Farris
+        chord-join-and-query           | nodes.n.count=12 nodes.n.params.bits=10   | Farris
+        bitcoin-lab                    | nodes.client.params.height=151            | cc5a36
+        bitcoin-lab                    | nodes.client.params.to=51                 | By luck
+        uppercase-datagram-lost        | nodes.lucky.params.text=morning           | MORNING
+        berkeley-four-production-lines | nodes.kmc.clock.offset=11min              | average
+        """)
+    void answersOwnValuesOnOneScreen(String scenario, String settings, String fact) {
+        String command = "run " + scenario + " --brief --set=" + settings.replace(" ", " --set=");
+
+        Shell.Said said = Shell.in(directory).with("COLUMNS", "80").run(command.split(" "));
+
+        said.assertSays(ExitCode.OK, fact);
+        assertTrue(said.out().lines().count() < 24, said.out());
     }
 
     @Test

@@ -64,8 +64,7 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
             return ImmutableMap.of(
                     node,
                     tips.getOrDefault(node, Appearance.of(""))
-                            .news(node.host() + " rejects a block from "
-                                    + block.from().name() + ": "
+                            .news(node.host() + " rejects a block: "
                                     + block.misbehavior().inWords()));
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             tips.remove(node);

@@ -18,6 +18,7 @@ import dsim.document.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The block before and after the change, and the verdict of nodes on it, in a few lines. */
@@ -26,15 +27,16 @@ final class BlockAnswer {
     /** Digits that are shown of each end of a hash. */
     private static final int DIGITS = 10;
 
+    /** Digits that name a transaction in a sentence. */
+    private static final int DIGITS_LISTED = 6;
+
     private static final int TRANSACTIONS_SHOWN = 6;
 
     private BlockAnswer() {}
 
     /** Warns that a block is not the main network's block of its height; empty for the main network. */
     static String origin(BitcoinNetwork network) {
-        return network == BitcoinNetwork.MAIN
-                ? ""
-                : "This is a test block of " + network + ", not a block of the main network.";
+        return network == BitcoinNetwork.MAIN ? "" : "This test block is not on the main network.";
     }
 
     /** Explains why a late block of regtest pays its miner nothing; empty for other outputs. */
@@ -63,14 +65,37 @@ final class BlockAnswer {
                 .numbers("", "outputs", index -> all.get(index).outputs().size())
                 .with(
                         Column.numbers("", "value", "BTC"),
-                        index -> new Value.Quantity(
-                                all.get(index).outputs().stream()
-                                                .mapToDouble(TxOut::value)
-                                                .sum()
-                                        / Amount.COIN,
-                                8,
-                                "BTC"))
+                        index -> new Value.Quantity(satoshis(all.get(index)) / Amount.COIN, 8, "BTC"))
                 .build();
+    }
+
+    /** The first transactions with their values, for an answer that has no room for their table. */
+    static String transactionsInWords(Block block) {
+        ImmutableList<Transaction> all = block.transactions();
+        int others = all.size() - TRANSACTIONS_SHOWN;
+        return (all.size() == 1 ? "Its only transaction is " : "Its transactions are ")
+                + all.stream()
+                        .limit(TRANSACTIONS_SHOWN)
+                        .map(each -> each.txid().toString().substring(0, DIGITS_LISTED) + "…\u00a0("
+                                + amount(satoshis(each)) + ")")
+                        .collect(Collectors.joining(", "))
+                + (others > 0 ? " and " + Numbers.counted(others, "other") : "") + ".";
+    }
+
+    /** The number of transactions, and the sum of their outputs. */
+    static String total(Block block) {
+        return "It pays "
+                + amount(block.transactions().stream()
+                        .mapToDouble(BlockAnswer::satoshis)
+                        .sum()) + " in " + Numbers.counted(block.transactions().size(), "transaction") + ".";
+    }
+
+    private static double satoshis(Transaction transaction) {
+        return transaction.outputs().stream().mapToDouble(TxOut::value).sum();
+    }
+
+    private static String amount(double satoshis) {
+        return Amount.inBitcoins((long) satoshis).replaceFirst("\\.?0+$", "") + "\u00a0BTC";
     }
 
     /** Why nodes reject the mere change, if they accept the block once the forger has repaired its header; else empty. */
@@ -139,7 +164,7 @@ final class BlockAnswer {
     }
 
     /** Why nodes reject a tampered block that is invalid. */
-    static String rejection(Validation validation) {
+    static String causes(Validation validation) {
         ImmutableList<String> causes = validation.findings().stream()
                 .filter(finding -> !finding.reasons().isEmpty())
                 .map(finding -> switch (finding.rule()) {
@@ -149,7 +174,7 @@ final class BlockAnswer {
                         }
                         + " (" + finding.reasons().get(0).rejectName() + ")")
                 .collect(ImmutableList.toImmutableList());
-        return "Nodes reject the tampered block: " + String.join(", and ", causes) + ".";
+        return String.join(", and ", causes);
     }
 
     private static String ends(Object value) {

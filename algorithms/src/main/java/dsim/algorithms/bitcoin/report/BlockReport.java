@@ -60,6 +60,9 @@ final class BlockReport {
     /** Transactions that people see without {@code --all}. */
     private static final int TRANSACTIONS_SHOWN = 5;
 
+    /** Beside more verdicts of a peer, one screen has only room for the sum of the transactions. */
+    private static final int FEW_VERDICTS = 3;
+
     /** Reasons per rule that people see. */
     private static final int REASONS_SHOWN = 3;
 
@@ -160,9 +163,9 @@ final class BlockReport {
     ImmutableList<Section> sectionsOfRun() {
         TamperedBlock it = TamperedBlock.of(options, block, context, share -> true);
         return ImmutableList.<Section>builder()
-                .add(beforeAndAfter(it), reactions.brief(), BlockAnswer.transactions(block, true))
+                .add(beforeAndAfter(it, Optional.empty()), reactions.brief(), BlockAnswer.transactions(block, true))
                 .addAll(details(it))
-                .add(answer(it, false))
+                .add(answerOfPeer(it))
                 .build();
     }
 
@@ -224,17 +227,37 @@ final class BlockReport {
         return it.isUndetected() ? whole.leadingWith(1) : whole;
     }
 
-    /** To fit one screen, this answer only counts the transactions of a block that has several. */
+    /** To fit one screen, this answer shows a table of transactions only if the table has one row and nothing else needs explaining. */
     private Answer answerOfPeer(TamperedBlock it) {
         Redirection change = it.tampering().redirection();
-        int count = block.transactions().size();
-        Answer answer = Answer.of(
+        boolean hasTable = options.all() || (block.transactions().size() == 1 && reactions.isConclusive());
+        String transactions =
+                reactions.count() > FEW_VERDICTS ? BlockAnswer.total(block) : BlockAnswer.transactionsInWords(block);
+        Answer sentences = Answer.of(
                 BlockAnswer.origin(network()),
+                hasTable ? "" : transactions,
                 BlockAnswer.worthless(output(block, change), context).isEmpty()
-                        ? redirection(change) + (count == 1 ? "." : " (of " + count + ").")
-                        : "The change redirects " + place(change) + ", a reward halved to 0 BTC.");
-        return (count == 1 || options.all() ? answer.showing(BlockAnswer.withoutTitle(shortTransactions())) : answer)
-                .showing(BlockAnswer.withoutTitle(beforeAndAfter(it)), BlockAnswer.withoutTitle(reactions.brief()));
+                        ? redirection(change) + "."
+                        : "The change redirects " + place(change) + ", a reward halved to 0 BTC.",
+                reactions.isConclusive() ? "" : ownVerdict(it));
+        Answer answer = hasTable
+                ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions()))
+                : Answer.of(String.join(" ", sentences.sentences()));
+        return answer.showing(
+                BlockAnswer.withoutTitle(beforeAndAfter(it, Optional.empty())),
+                BlockAnswer.withoutTitle(reactions.brief()));
+    }
+
+    /** The result of dsim's validation, for a run in which the peer has given no reason. */
+    private String ownVerdict(TamperedBlock it) {
+        if (it.isUndetected()) {
+            return (it.isLucky() ? "By luck" : "After mining")
+                    + ", the new hash meets the target, and dsim finds no violation. But the tampered block has no more work than the"
+                    + " original, so it cannot replace the original.";
+        }
+        return it.last().isValid()
+                ? conclusion(it)
+                : "dsim finds the tampered block invalid: " + BlockAnswer.causes(it.last()) + ".";
     }
 
     private String redirection(Redirection change) {
@@ -249,7 +272,7 @@ final class BlockReport {
         if (it.tampering().changesNothing()) {
             return "The block is unchanged: the output already has this payee.";
         } else if (!it.last().isValid()) {
-            return BlockAnswer.rejection(it.last());
+            return "Nodes reject the tampered block: " + BlockAnswer.causes(it.last()) + ".";
         } else if (context.height().orElse(-1) == 0) {
             return "Nodes still refuse it, because block 0 is built into every node.";
         }
@@ -264,11 +287,15 @@ final class BlockReport {
     }
 
     private Table beforeAndAfter(TamperedBlock it) {
+        return beforeAndAfter(it, Optional.of(validation).filter(any -> !reactions.isConclusive()));
+    }
+
+    private Table beforeAndAfter(TamperedBlock it, Optional<Validation> original) {
         Redirection change = it.tampering().redirection();
         return BlockAnswer.beforeAndAfter(
                 it,
                 context.height(),
-                Optional.of(validation).filter(any -> !reactions.isConclusive()),
+                original,
                 List.of(
                         Payee.describe(output(block, change).script(), network()),
                         Payee.describe(change.script(), network())));

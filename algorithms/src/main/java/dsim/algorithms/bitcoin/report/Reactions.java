@@ -83,6 +83,10 @@ final class Reactions implements TraceSink {
                                 .orElse("")));
     }
 
+    int count() {
+        return rows.size();
+    }
+
     boolean isEmpty() {
         return rows.isEmpty();
     }

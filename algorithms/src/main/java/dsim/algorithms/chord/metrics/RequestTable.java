@@ -16,15 +16,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The puts, gets and other requests of clients, each with the owner of its key and the path to that owner. */
 public final class RequestTable {
 
     private static final int ROWS_MAX = 1000;
-    private static final int BRIEF_ROWS_MAX = 7;
+    private static final int EXAMPLES_MIN = 2;
+
+    /** The characters that a line of 80 leaves for a key, a result, an owner and a path. */
+    private static final int WIDTH = 63;
+
     private static final int TEXT_MAX = 30;
 
-    private record Row(String firstNode, Optional<BigInteger> id, Answered request) {}
+    private record Row(long number, String firstNode, Optional<BigInteger> id, Answered request) {}
 
     private final Function<Peer, String> names;
     private final List<Row> rows = new ArrayList<>();
@@ -46,7 +51,7 @@ public final class RequestTable {
         count++;
         failed += request.answer().isOk() ? 0 : 1;
         if (rows.size() < ROWS_MAX) {
-            rows.add(new Row(firstNode, id, request));
+            rows.add(new Row(count, firstNode, id, request));
         }
     }
 
@@ -59,26 +64,52 @@ public final class RequestTable {
         return table(count > ROWS_MAX ? "The first " + Numbers.counted(ROWS_MAX, "request") : "Requests", rows);
     }
 
-    /** Shows a few requests in full. Of many requests, it shows the first of each kind, and counts the rest. */
-    public Answer answer() {
-        if (count <= BRIEF_ROWS_MAX) {
+    /**
+     * Shows as many requests as fit into some lines, and counts them if some are left out. The first request of each kind and its first
+     * failure are the last to be left out.
+     */
+    public Answer answer(int linesMax) {
+        if (count <= EXAMPLES_MIN || lines(rows) <= linesMax) {
             return Answer.of(count == 1 ? ownerInWords(rows.get(0)) : "").showing(table("", rows));
         }
         Set<String> kinds = new HashSet<>();
+        List<Row> firsts = rows.stream()
+                .filter(row ->
+                        kinds.add(row.request.request() + row.request.answer().isOk()))
+                .toList();
+        List<Row> ranked =
+                Stream.concat(firsts.stream(), rows.stream()).distinct().toList();
+        int shown = EXAMPLES_MIN;
+        while (lines(ranked.subList(0, shown + 1)) < linesMax) {
+            shown++;
+        }
         return Answer.of("In all, the ring answers " + Numbers.counted(count, "request")
                         + (failed == 0 ? "." : ", " + Numbers.grouped(failed) + " of them with a failure."))
                 .showing(table(
                         "",
-                        rows.stream()
-                                .filter(row -> kinds.add(row.request.request()))
-                                .toList()));
+                        rows.stream().filter(ranked.subList(0, shown)::contains).toList()));
+    }
+
+    /** A path that does not fit beside its request takes a second line. */
+    private long lines(List<Row> shown) {
+        int room = WIDTH
+                - width(shown, "key", RequestTable::key)
+                - width(shown, "result", row -> result(row.request))
+                - width(shown, "owner", row -> owner(row.request).orElse(""));
+        return shown.size()
+                + shown.stream().filter(row -> path(row).length() > room).count();
+    }
+
+    private static int width(List<Row> shown, String heading, Function<Row, String> cell) {
+        return shown.stream().map(cell).mapToInt(String::length).reduce(heading.length(), Math::max);
     }
 
     private String ownerInWords(Row row) {
         int hops = row.request.answer().path().size();
         return owner(row.request)
-                .map(owner -> "The key belongs to " + owner + ", which the lookup found after "
-                        + Numbers.counted(hops, "hop") + (hops == 0 ? "." : ". Its path is " + path(row) + "."))
+                .map(owner ->
+                        "The key belongs to " + owner + ", which the lookup found after " + Numbers.counted(hops, "hop")
+                                + (hops == 0 ? "." : ", not counting the last hop to the owner."))
                 .orElse("");
     }
 

@@ -41,6 +41,9 @@ public final class RingReport implements ReportObserver {
     /** Successors in a table. */
     private static final int SUCCESSORS = 4;
 
+    /** The lines that one screen leaves for requests, fingers and crashes. */
+    private static final int LINES = 11;
+
     private final BigDecimal circle;
     private final RingView ring = new RingView();
 
@@ -54,6 +57,8 @@ public final class RingReport implements ReportObserver {
 
     /** The last lookup of each length. */
     private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
+
+    private int crashes;
 
     public RingReport(ChordConfig config) {
         this.config = config;
@@ -74,6 +79,8 @@ public final class RingReport implements ReportObserver {
             lookup.owner().ifPresent(found -> lookups.put(lookup.path().size(), lookup));
         } else if (event.subject() instanceof Answered request) {
             onAnswered(event.node(), request);
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            crashes++;
         }
     }
 
@@ -116,7 +123,9 @@ public final class RingReport implements ReportObserver {
                 .get(lookup.map(shown -> members.indexOf(shown.self())).orElse(0));
         Table fingerTable = fingers.of(example);
         Answer summary = Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords());
-        sections.add(requests.table(), fingerTable, requests.answer(), Answer.of(state()));
+        // Crashes add a timeline, an empty line, and often a sentence about refused requests.
+        int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2);
+        sections.add(requests.table(), fingerTable, requests.answer(room), Answer.of(state()));
         if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
             return sections.add(summary).build();
         }

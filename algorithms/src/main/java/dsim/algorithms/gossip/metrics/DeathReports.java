@@ -227,8 +227,9 @@ public final class DeathReports implements ReportObserver {
             return lists.isEmpty() ? "" : "No seed removes " + name + ".";
         }
         List<String> seeds = own.stream().map(Removal::seed).distinct().toList();
-        return "By " + time(own.get(own.size() - 1).atNanos) + ", " + listed(seeds)
-                + (seeds.size() == 1 ? " has" : " have") + " removed " + name
+        return listed(seeds)
+                + (seeds.size() == 1 ? " removes " : " remove ")
+                + name
                 + (reports.isEmpty() ? ", which " + own.get(0).reporter.orElse("a peer") + " reported dead." : ".");
     }
 
@@ -242,7 +243,7 @@ public final class DeathReports implements ReportObserver {
         boolean isBack = lists.values().stream()
                 .anyMatch(list -> !list.getOrDefault(peer.address(), peer).equals(peer));
         if (isBack) {
-            return "It has registered again.";
+            return peer.address().name() + " has registered again.";
         }
         boolean isUntold = !about.isEmpty()
                 && about.stream().flatMap(report -> report.seeds.stream()).noneMatch(seeds::contains);
