@@ -1,14 +1,16 @@
 package dsim.scenarios.program.watch;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dsim.actor.Address;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,20 +33,20 @@ final class LeaderNames {
     /** The new names to which followers have switched while no node led. In a ring, the winner may be the last to learn the result. */
     private final Set<String> ofNextLeader = new LinkedHashSet<>();
 
-    /** For each name, the node that led alone when the name was first used, or that was the next to lead. */
-    private final Map<String, Address> likelyOwners = new HashMap<>();
+    /** For each node and name, the nanoseconds for which followers have used the name while the node led alone. */
+    private final Map<Address, Map<String, Long>> timeOfUse = new LinkedHashMap<>();
 
+    /** The value of {@link #timeOfUse} when a leader was last lost. Since then, followers may have meant the lost leader. */
+    private final Map<Address, Map<String, Long>> timeOfUseAtLoss = new HashMap<>();
+
+    /** The names that each node has followed while another node led. */
     private final SetMultimap<Address, String> everFollowed = LinkedHashMultimap.create();
 
     /** For each leader that has gone down or was paused, the names that were in use at that time. */
     private final SetMultimap<Address, String> namesAtLoss = LinkedHashMultimap.create();
 
     /** Notes that a follower has begun to use a name, while these other nodes lead, the newest last. */
-    void onSwitch(Address follower, String name, List<Address> leaders) {
-        everFollowed.put(follower, name);
-        if (leaders.size() == 1) {
-            likelyOwners.putIfAbsent(name, leaders.get(0));
-        }
+    void onSwitch(String name, List<Address> leaders) {
         if (!leaders.isEmpty()) {
             possibleOwners.put(name, Iterables.getLast(leaders));
         } else if (!lostLeaders.containsKey(name)) {
@@ -52,31 +54,50 @@ final class LeaderNames {
         }
     }
 
+    /** Notes the name that each follower has used for some time, while these nodes led. */
+    void onUse(Map<Address, String> names, Set<Address> leaders, long nanos) {
+        if (!leaders.isEmpty()) {
+            names.forEach(everFollowed::put);
+        }
+        if (leaders.size() == 1) {
+            Map<String, Long> times =
+                    timeOfUse.computeIfAbsent(Iterables.getOnlyElement(leaders), any -> new LinkedHashMap<>());
+            names.values().stream().distinct().forEach(name -> times.merge(name, nanos, Long::sum));
+        }
+    }
+
     void onLeading(Address node) {
         ofNextLeader.forEach(name -> possibleOwners.put(name, node));
-        ofNextLeader.forEach(name -> likelyOwners.putIfAbsent(name, node));
         ofNextLeader.clear();
     }
 
     /** Notes that one of the leaders goes down or is paused. */
     void onHalt(Address leader, Iterable<String> namesInUse) {
         namesAtLoss.putAll(leader, namesInUse);
+        timeOfUse.forEach((node, times) -> timeOfUseAtLoss.put(node, new LinkedHashMap<>(times)));
     }
 
     /** The lost leaders that a name may stand for instead of the present leader. A node has one name, and does not follow itself. */
     Stream<Address> rivalsFor(String name, Address leader) {
-        boolean leaderHasOtherName = hasOtherName(leader, name);
+        Optional<String> ofLeader = otherName(leader, name);
         return namesAtLoss.keySet().stream()
                 .filter(lost -> !lost.equals(leader))
-                .filter(lost -> Objects.equals(lost, likelyOwners.get(name)) || !hasOtherName(lost, name))
-                .filter(lost -> leaderHasOtherName
+                .filter(lost ->
+                        otherName(lost, name).isEmpty() || otherName(lost, name).equals(ofLeader))
+                .filter(lost -> ofLeader.isPresent()
                         || namesAtLoss.containsEntry(lost, name) && !everFollowed.containsEntry(lost, name));
     }
 
-    private boolean hasOtherName(Address node, String name) {
-        return likelyOwners.entrySet().stream()
-                .anyMatch(owner ->
-                        owner.getValue().equals(node) && !owner.getKey().equals(name));
+    /**
+     * The likely name of a node, unless it is the given name. The longest use decides, because followers often switch a moment before or
+     * after the leaders do.
+     */
+    private Optional<String> otherName(Address node, String name) {
+        return timeOfUseAtLoss.getOrDefault(node, ImmutableMap.of()).entrySet().stream()
+                .filter(use -> !everFollowed.containsEntry(node, use.getKey()))
+                .max(Comparator.comparingLong(Map.Entry::getValue))
+                .map(Map.Entry::getKey)
+                .filter(likely -> !likely.equals(name));
     }
 
     /** Notes that the only leader has gone down while its followers used a name. */

@@ -52,6 +52,7 @@ final class Leaders implements RoleTracker {
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
     private final Set<Address> haveLed = new HashSet<>();
+    private long lastEventNanos;
 
     /** Whether no live node led when a node last went down or was paused. */
     private boolean wasLeftWithoutLeader;
@@ -76,6 +77,7 @@ final class Leaders implements RoleTracker {
 
     @Override
     public void on(TraceEvent event) {
+        advanceTo(event.timeNanos());
         Address node = event.node();
         boolean wasLive = isLive(node);
         switch (event.kind()) {
@@ -99,6 +101,18 @@ final class Leaders implements RoleTracker {
         }
         if (wasLive && !isLive(node)) {
             wasLeftWithoutLeader = leadingSinceNanos.isEmpty();
+        }
+    }
+
+    private void advanceTo(long nowNanos) {
+        long elapsed = nowNanos - lastEventNanos;
+        lastEventNanos = nowNanos;
+        if (elapsed > 0) {
+            Map<Address, String> names = new LinkedHashMap<>(accepted);
+            names.entrySet()
+                    .removeIf(
+                            each -> !isLive(each.getKey()) || !isName(each.getValue()) || claimsToLead(each.getKey()));
+            leaderNames.onUse(names, leadingSinceNanos.keySet(), elapsed);
         }
     }
 
@@ -189,7 +203,6 @@ final class Leaders implements RoleTracker {
         String former = accepted.put(node, leader);
         if (!leader.equals(former) && isName(leader)) {
             leaderNames.onSwitch(
-                    node,
                     leader,
                     claimants().stream().filter(each -> !each.equals(node)).toList());
         }

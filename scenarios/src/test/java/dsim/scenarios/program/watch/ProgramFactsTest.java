@@ -56,6 +56,8 @@ class ProgramFactsTest {
         none, -, -, is me / is me, -, none, -, is me / is 20, is 10      | $1    | ``                               | VACUOUS
         none, is 10, is me / is me, -, none, -, is me / is 20, is 10     | $1    | ``                               | VACUOUS
         none, is me / is me / is 20, -, is 10                            | $1    | ``                               | VACUOUS
+        @ 2.1 & is me / is me, @ 2.2 & is 10, @ 5 & is me / is 20, is 10, @ 6 & is 20 | $1 | ``                     | PASS
+        @ 4.4 & is me / is me / is 20, @ 4.6 & is 10, @ 9.5 & is 10      | $1    | ``                               | VACUOUS
         is me / none, is me / is 10, -, is 20                            | $1    | ``                               | PASS
         is 10 & is me / is 10, @ 6 & is 20 & is me / is 10, @ 7 & is 20  | $1    | ``                               | PASS
         is 20, -, is me / is me, none, is 10, -, is me / is 20, -, is 10 | $1    | ``                               | FAIL
