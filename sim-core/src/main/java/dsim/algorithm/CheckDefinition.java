@@ -27,7 +27,9 @@ public record CheckDefinition<C>(
         /** The condition is false while an update is on its way, so {@code always} is refused. */
         FALSE_DURING_UPDATES,
         /** If another algorithm of the scenario has a check of the same name, the name means that other check. */
-        GIVES_WAY
+        GIVES_WAY,
+        /** A fault causes the condition, which may end with the fault. A deadline that random faults move beyond that end cannot fail. */
+        TEMPORARY
     }
 
     /** A check without traits. */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Eventually implements Expectation {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final String MOVED = "the random faults moved the deadline into a planned fault";
+    private static final String MOVED = "the random faults moved the deadline into or beyond a planned fault";
     private static final String IF_MOVED =
             "Change the end of the random faults with 'chaos.to', or demand a recovery with 'after: calm'";
 
@@ -265,14 +265,17 @@ public final class Eventually implements Expectation {
 
     private void checkDeadline(long nowNanos) {
         while (missed == null && !pending.isEmpty() && nowNanos - pending.getFirst() > withinNanos) {
-            long since = pending.getFirst();
-            if (!condition.isVacuous() && isDisturbed.test(triggerOf(since), since + withinNanos)) {
-                pending.removeFirst();
-                overdue = OptionalLong.of(overdue.orElse(since));
-                hasUnjudgedMiss = true;
-            } else {
-                expire(since + withinNanos);
-            }
+            expireUnlessDisturbed(pending.getFirst() + withinNanos);
+        }
+    }
+
+    private void expireUnlessDisturbed(long atNanos) {
+        if (!condition.isVacuous() && isDisturbed.test(triggerOf(pending.getFirst()), atNanos)) {
+            long since = pending.removeFirst();
+            overdue = OptionalLong.of(overdue.orElse(since));
+            hasUnjudgedMiss = true;
+        } else {
+            expire(atNanos);
         }
     }
 
@@ -321,15 +324,15 @@ public final class Eventually implements Expectation {
         beginCalm(endNanos);
         evaluate();
         checkDeadline(endNanos + 1); // nothing can become true after the end
+        while (missed == null && !pending.isEmpty() && withinNanos == Long.MAX_VALUE) {
+            expireUnlessDisturbed(endNanos);
+        }
         if (missed == null && overdue.isPresent()) {
             if (staysDisturbed.test(triggerOf(overdue.getAsLong()), endNanos)) {
                 return untested(endNanos, MOVED + ", and at the end, " + condition.explanation())
                         .advising(IF_MOVED);
             }
             pending.addFirst(overdue.getAsLong());
-            expire(endNanos);
-        }
-        while (missed == null && !pending.isEmpty() && withinNanos == Long.MAX_VALUE) {
             expire(endNanos);
         }
         if (missed != null) {

@@ -69,7 +69,8 @@ public final class ElectionDescription {
                 .check(
                         "two-leaders",
                         "two live nodes lead at once. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)))
+                        (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)),
+                        Trait.TEMPORARY)
                 .check(
                         "has-leader",
                         "a live node leads, whether or not the others know it. The check is never vacuous",

@@ -3,6 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.check.Condition;
 import dsim.check.Eventually;
 import dsim.check.Trigger;
@@ -20,8 +21,8 @@ import java.util.function.Supplier;
  * Moves the deadlines of one check in a run that has random faults. A deadline begins at its own event, or at the end of the random faults
  * if that is later, and it keeps its length.
  *
- * <p>That can move a deadline into another planned fault, from which the scenario never demanded so quick a recovery. A miss of such a
- * deadline is not judged.
+ * <p>That can move a deadline into another planned fault, from which the scenario never demanded so quick a recovery. It can also move
+ * a deadline beyond the fault that causes a temporary condition. A miss of such a deadline is not judged.
  */
 final class MovedDeadlines implements TraceSink {
 
@@ -106,15 +107,20 @@ final class MovedDeadlines implements TraceSink {
                                                 !next.entry().isRandom() && now < next.from() && next.from() <= end));
     }
 
-    /** Whether the plan does not start a deadline, and a planned fault has either overlapped it or broken the condition before it began. */
+    /** Whether a missed deadline is one that the plan does not start, and that a planned fault excuses. */
     private boolean isDisturbed(long trigger, long deadline) {
         List<FaultPeriod> planned = planned();
         List<Long> events = Triggers.timesOf(claim.after(), planned);
         long written =
                 claim.after().equals(Trigger.CALM) ? events.stream().findFirst().orElse(trigger) : trigger;
-        long begin = deadline - claim.within().orElseThrow().toNanos();
+        long begin = Math.max(trigger, overAt);
         return !events.contains(begin)
                 && planned.stream().filter(fault -> fault.line().affected() > 0).anyMatch(fault -> {
+                    if (claim.check().definition().has(Trait.TEMPORARY) && fault.to() <= deadline) {
+                        return true;
+                    } else if (claim.within().isEmpty() && !(fault.kind().cuts() && fault.isInForceAt(deadline))) {
+                        return false; // the nodes had the rest of the run, and could reach each other
+                    }
                     // The scenario demands the condition in spite of a fault that is in force at the check's event.
                     // Only the fault's end is new.
                     long from = events.stream().anyMatch(event -> event <= begin && fault.isInForceAt(event))

@@ -94,6 +94,24 @@ class RandomBesidePlannedTest {
         assertEquals(Status.VACUOUS, result.outcome());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        at: 5s, for: 8s  | two-leaders, within: 5s, after: partition  | VACUOUS
+        at: 5s, for: 8s  | two-leaders, after: partition              | VACUOUS
+        at: 5s, for: 30s | two-leaders, within: 5s, after: partition  | PASS
+        at: 25s, for: 8s | two-leaders, within: 1ms, after: partition | FAIL
+        at: 5s           | leader-agreed                              | VACUOUS
+        at: 0s           | leader-agreed                              | FAIL
+        """)
+    void demandsNoStateThatThePlanHasEndedBeforeTheDeadline(String period, String check, Status expected) {
+        RunResult result = ScenarioRun.evaluate(scenario(
+                "{" + period + ", partition: {of: p, into: 2}}",
+                "at: 1s, for: 19s, duplicate: {between: [p, p], p: 50%}",
+                "{eventually: " + check + "}"));
+
+        assertEquals(expected, result.outcome());
+    }
+
     /** Raft needs two of its three nodes, and cannot elect a leader if all messages are lost. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -96,7 +96,8 @@ public final class ProgramAlgorithm {
                     .check(
                             "two-leaders",
                             "two live nodes lead at once. The check is never vacuous",
-                            new FactCheck(WatchRule.Key.LEADER, (run, shared) -> LeaderChecks.two(shared.of(LEADERS))))
+                            new FactCheck(WatchRule.Key.LEADER, (run, shared) -> LeaderChecks.two(shared.of(LEADERS))),
+                            Trait.TEMPORARY)
                     .check(
                             "agreement",
                             "no two decisions for a key differ, even across a restart."
