@@ -19,6 +19,6 @@ nodes:
 expect:
   - {always: nothing-found}
   - {eventually: feed-heard, within: 1s, as-written: true}
-  - {eventually: feed-heard}
+  - {eventually: feed-heard, within: 20s}
 
 measure: [arbitrage.opportunities, arbitrage.quotes]

@@ -20,6 +20,6 @@ nodes:
 expect:
   - {always: loops-pay}
   - {at: end, metric: arbitrage.recall, min: 60%, max: 66.7%, as-written: true}
-  - {sometimes: opportunity-open}
+  - {eventually: opportunity-open, within: 24s}
 
 measure: [arbitrage.recall, arbitrage.quotes, arbitrage.opportunities, arbitrage.precision]

@@ -22,7 +22,7 @@ faults:
   - {at: 1s, crash: {last: p}}
 
 workload:
-  - {at: 2s, do: elect, node: p5, else: p1}    # with exactly five processes, p5 is the crashed one: set another node
+  - {at: 2s, do: elect, node: p5, else: p1}    # with five processes or fewer, p1 notices
 
 expect:
   - {always: at-most-one-leader}

@@ -228,7 +228,6 @@ public final class Chord implements AlgorithmProvider {
                 .forCheck("lookups-right", DUPLICATE, CLOCK)
                 .forCheck("linearizable", DUPLICATE, CLOCK)
                 .forCheck("requests-done", DUPLICATE, CLOCK)
-                .forCheck("two-rings", DUPLICATE, CLOCK)
                 .forCheck("stable-base", DUPLICATE, CLOCK);
     }
 }

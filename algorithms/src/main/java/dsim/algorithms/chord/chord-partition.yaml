@@ -17,6 +17,6 @@ faults:
 expect:
   - {eventually: separate-rings, within: 30s, after: partition, as-written: true}
   - {eventually: separate-rings, within: 50s, after: heal, as-written: true}
-  - {finally: two-rings}
+  - {eventually: two-rings, within: 20s, after: heal}
 
 measure: [chord.maintenance]

@@ -27,4 +27,3 @@ expect:
   - {always: peers-within-bandwidth}
   - {always: no-piece-lost, says: "No piece is lost."}
   - {eventually: peers-complete, within: 300s, as-written: true}
-  - {eventually: peers-complete}

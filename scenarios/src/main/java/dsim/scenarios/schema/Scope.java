@@ -40,6 +40,7 @@ public final class Scope {
     private final Optional<ImmutableMap<Address, Address>> endpoints;
     private final Map<String, DeclaredGroup> groups = new LinkedHashMap<>();
     private final Set<Address> contacts = new HashSet<>();
+    private final Set<Address> lastNodes = new HashSet<>();
     private boolean isComplete = true;
     private boolean hasTrigger;
     private Optional<ImmutableList<Address>> all = Optional.empty();
@@ -158,6 +159,15 @@ public final class Scope {
 
     public void setHasTrigger(boolean hasTrigger) {
         this.hasTrigger = hasTrigger;
+    }
+
+    /** Notes that a fault aims at a node only because the node is the last of its group. */
+    public void targetAsLast(Address node) {
+        lastNodes.add(node);
+    }
+
+    public boolean areTargetedAsLast(List<Address> nodes) {
+        return lastNodes.containsAll(nodes);
     }
 
     /** Declares that there are invalid groups. Unknown names may belong to them and are not reported. */

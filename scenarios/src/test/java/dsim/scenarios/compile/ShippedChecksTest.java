@@ -85,8 +85,22 @@ class ShippedChecksTest {
                         .outcome());
     }
 
+    /** The length and the kinds of a storm follow the checks, so a new check can change them. The digests are from 0.8.0. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 6, 10, 13})
+    @CsvSource(delimiter = '|', textBlock = """
+        arbitrage-calm-feed     | 6536adfb9cb300dc06475a3a5d936b9e
+        arbitrage-skewed-clocks | 3b77a8ca8c334e3cd8c4c9c7859d646e
+        chord-partition         | 5430429e494455de849d832f904a4678
+        torrent-seed-leaves     | cdbbeaa52b7c7a0538ea594e54abd51f
+        """)
+    void drawsTheReleasedStorm(String name, String digest) {
+        Scenario stormed = read(name, "seed=5", "chaos.storm=true").orThrow();
+
+        assertEquals(digest, ScenarioRun.evaluate(stormed).digest());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 5, 6, 10, 13})
     void theCoordinatorCollapsesInAGroupOfAnotherSize(int count) {
         String size = "nodes.p.count=" + count;
 
@@ -95,7 +109,11 @@ class ShippedChecksTest {
 
         assertEquals(Status.PASS, result.outcome());
         assertEquals(
-                ScenarioRun.evaluate(read("bully-coordinator-collapses", size, "faults[0].crash=p" + count)
+                ScenarioRun.evaluate(read(
+                                        "bully-coordinator-collapses",
+                                        size,
+                                        "faults[0].crash=p" + count,
+                                        "workload[0].node=" + (count > 5 ? "p5" : "p1"))
                                 .orThrow())
                         .digest(),
                 result.digest());
