@@ -183,7 +183,7 @@ public final class LivePage {
         return compressed.toByteArray();
     }
 
-    /** Compresses harder than by default, because the simulator makes up nearly all of a page. The highest level is much slower. */
+    /** Compresses harder than by default, because the simulator makes up nearly all of a page. The highest level gains hardly more. */
     private static final class TightGzip extends GZIPOutputStream {
 
         private static final int LEVEL = 8;

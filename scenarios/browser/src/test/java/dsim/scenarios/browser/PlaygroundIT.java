@@ -28,9 +28,12 @@ class PlaygroundIT extends WithVisitor {
         visitor.sees("$('textarea').value.includes('" + words + "')");
     }
 
-    @Test void saysThatOnlyAShiftClickShowsANode() { visitor.sees("text('.side option').startsWith('Shift-click')"); }
+    @Test
+    void saysThatOnlyAShiftClickShowsANode() {
+        visitor.sees("text('.side option').startsWith('Shift-click')");
+    }
 
-@Test
+    @Test
     void everyFieldTakesEveryCharacter() {
         StringBuilder printable = new StringBuilder();
         for (char each = '~'; each >= ' '; each--) {
