@@ -156,7 +156,8 @@ class SparkIT {
         hunt.addAll(List.of("--on", master));
         Process there = dsim(".", hunt);
 
-        assertEquals(expected, text(there));
+        // The suggested next hunt stays on the cluster.
+        assertEquals(expected.replace("--no-shrink", "--no-shrink --on " + master), text(there));
         assertEquals(here.waitFor(), there.waitFor());
         assertTrue(expected.contains("2 seeds (1..2)"), expected);
     }
