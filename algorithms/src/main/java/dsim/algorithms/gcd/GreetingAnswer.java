@@ -34,7 +34,7 @@ final class GreetingAnswer implements ReportObserver {
 
     private record Reply(Address member, String text) {}
 
-    /** What a client has learned since it started. */
+    /** The facts that one client has reported since its last start. */
     private static final class Client {
         final String name;
         final long startNanos;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What live commands print about other programs, on a host whose clock and connections the test sets. */
+/** Tests the warnings of live commands about other programs. The test controls the clock and the connections of the host. */
 class LiveWarningsTest {
 
     private static final Address PEER = Address.of("127.0.0.1", 8080);
