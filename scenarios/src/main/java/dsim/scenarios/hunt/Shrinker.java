@@ -33,7 +33,7 @@ import java.util.function.BooleanSupplier;
  *   <li>A temporary fault never becomes permanent. A crash keeps its restart, and a partition keeps its heal.
  *   <li>If the original scenario passes without faults, random loss and variations, the smaller scenario must pass without them too.
  *   <li>If a check waits for the effect of a fault, such as the line "p2 has crashed", that fault stays.
- *   <li>If a check waits for nodes to recover from a crash, a majority of these nodes keeps running.
+ *   <li>If a check waits for nodes to recover from a fault, {@linkplain Survivors enough nodes} keep running.
  *   <li>If the checker has failed, the planned faults stay. The checker must fail with the same message, apart from numbers and names
  *   such as {@code p2}.
  * </ul>

@@ -1,8 +1,10 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Tolerance;
+import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -14,28 +16,28 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Keeps enough nodes for a correct program to recover from a crash. If only the crashed leader were left, no program could elect
- * another. Many protocols need a majority, so a majority of the nodes that the failed check judges has to keep running.
+ * Keeps enough nodes for a correct program to recover from the faults. If only the crashed leader were left, no program could elect
+ * another. Many protocols need a majority, so a majority of each group, and of the nodes that the failed check judges, has to keep running.
+ * While the network is cut, it is unknown which nodes could still help each other, so all of them stay.
  */
 final class Survivors {
 
     private final Shrinker.Failing failing;
     private final Set<String> judged;
-    private final Set<String> down = new HashSet<>();
-    private boolean hasCrash;
+    private final Set<String> halted = new HashSet<>();
 
     Survivors(Candidates search) {
         failing = search.best();
         judged = failing.failure().claimIn(failing.result()).flatMap(Survivors::awaited).stream()
                 .flatMap(check -> failing.original().groups().stream().filter(group -> judges(check, group)))
-                .flatMap(group -> group.addresses().stream())
-                .map(Address::host)
+                .flatMap(group -> namesIn(group).stream())
                 .collect(ImmutableSet.toImmutableSet());
         if (!judged.isEmpty()
                 && search.faults().stream()
-                        .anyMatch(entry -> entry.fault().kind().takesDown())) {
+                        .anyMatch(entry -> entry.fault().kind().halts())) {
             search.repeat(this::follow);
         }
     }
@@ -60,30 +62,52 @@ final class Survivors {
 
     private void follow(TraceEvent event) {
         String node = event.node().host();
-        if (event.timeNanos() <= failing.failure().atNanos() && judged.contains(node)) {
-            if (event.kind() == Kind.CRASH) {
-                hasCrash = true;
-                down.add(node);
-            } else if (event.kind() == Kind.START) {
-                down.remove(node);
+        if (event.timeNanos() <= failing.failure().atNanos()) {
+            if (event.kind() == Kind.CRASH || event.kind() == Kind.PAUSE) {
+
+                halted.add(node);
+            } else if (event.kind() == Kind.START || event.kind() == Kind.RESUME) {
+                halted.remove(node);
             }
         }
     }
 
-    /** Whether enough of some remaining nodes are running when the check fails. */
+    /** Whether some remaining nodes are enough to recover by the time at which the check fails. */
     boolean areAmong(List<String> left) {
-        // Algorithms that declare their limits are kept within them by BrokenAssumptions.
-        boolean knowsLimits = failing.original().groups().stream()
+        if (judged.isEmpty() || failing.result().scenario().faults().entries().isEmpty()) {
+            return true;
+        } else if (declaresLimits()) {
+            return keepsRunning(1, judged, left);
+        }
+        Stream<Set<String>> teams = Stream.concat(
+                Stream.of(judged), failing.original().groups().stream().map(Survivors::namesIn));
+        return !isCut() && teams.allMatch(team -> keepsRunning(team.size() / 2 + 1, team, left));
+    }
+
+    /** Algorithms that declare their limits are kept within them by {@link BrokenAssumptions}. */
+    private boolean declaresLimits() {
+        return failing.original().groups().stream()
                 .noneMatch(group -> group.algorithm()
                         .tolerance(group.program().config(), group.size())
                         .equals(Tolerance.ALL));
-        return !hasCrash
-                || running(left) >= Math.min(running(failing.nodes()), knowsLimits ? 1 : judged.size() / 2 + 1);
     }
 
-    private long running(List<String> nodes) {
-        return nodes.stream()
-                .filter(node -> judged.contains(node) && !down.contains(node))
-                .count();
+    private boolean isCut() {
+        return FaultPeriod.in(failing.result().ledger()).stream()
+                .anyMatch(fault -> fault.kind().cuts()
+                        && fault.isInForceAt(failing.failure().atNanos()));
+    }
+
+    /** Whether so many nodes of a team are left running, or else all that were running before. */
+    private boolean keepsRunning(int count, Set<String> team, List<String> left) {
+        Set<String> running = Sets.difference(team, halted);
+        return left.stream().filter(running::contains).count()
+                >= Math.min(
+                        count,
+                        failing.nodes().stream().filter(running::contains).count());
+    }
+
+    private static Set<String> namesIn(Group group) {
+        return group.addresses().stream().map(Address::host).collect(ImmutableSet.toImmutableSet());
     }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -65,15 +66,16 @@ class AnswerOfHuntIT {
                 .toList();
     }
 
-    @Test
-    void keepsAMajorityThatCanElectAndNamesTheRemovedNode() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"crash: leader", "pause: leader, for: 9s"})
+    void keepsAMajorityThatCanElectAndNamesTheRemovedNode(String fault) throws IOException {
         lab.write("p.py", ELECTION.formatted(99));
         lab.write("s.yaml", """
     stop: {at: 4s}
     nodes: {p: {python: 'p.py {n}', count: 5, watch: [{line: 'leader (.)', leader: $1}]}}
-    faults: [{at: 1.2s, crash: leader}]
+    faults: [{at: 1.2s, %s}]
     expect: [{finally: leader-agreed}]
-    """);
+    """.formatted(fault));
 
         List<String> answer = field("answer", "hunt s.yaml --seeds 1 --no-variations");
 
@@ -83,6 +85,42 @@ class AnswerOfHuntIT {
         assertEquals(1, lab.dsim("run hunt-s-1.yaml").exitCode());
         lab.write("p.py", ELECTION.formatted(1));
         assertEquals(0, lab.dsim("run hunt-s-1.yaml").exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    s: {python: "s.py {n}", count: 2}          | crash: s1
+    s1: {python: s.py 1}, s2: {python: s.py 2} | crash: s1
+    s: {python: "s.py {n}", count: 2}          | cut: {from: s1, to: c}
+    """)
+    void keepsTheServerToWhichMendedClientsTurn(String servers, String fault) throws IOException {
+        lab.write("s.py", """
+    s = socket.socket(type=socket.SOCK_DGRAM)
+    s.bind(('', 7000 + int(sys.argv[1])))
+    while True: s.sendto(*s.recvfrom(9))
+    """);
+        String client = """
+    s = socket.socket(type=socket.SOCK_DGRAM)
+    s.settimeout(0.3)
+    time.sleep(1)
+    for port in [%s]:
+        s.sendto(b'done', ('localhost', port))
+        try: print(s.recv(9).decode())
+        except OSError: pass
+    """;
+        lab.write("c.py", client.formatted("7001"));
+        lab.write("s.yaml", """
+    stop: {at: 3s}
+    nodes: {c: {python: c.py, count: 3}, %s}
+    faults: [{at: 0.5s, %s}]
+    expect: [{finally: {prints: done, each: c}}]
+    """.formatted(servers, fault));
+
+        assertEquals(1, lab.dsim("hunt s.yaml --seeds 1 --no-variations").exitCode());
+
+        assertEquals(1, lab.dsim("run hunt-s-1.yaml").exitCode());
+        lab.write("c.py", client.formatted("7001, 7002"));
+        assertEquals(0, lab.dsim("run hunt-s-1.yaml").exitCode(), Files.readString(directory.resolve("hunt-s-1.yaml")));
     }
 
     @Test
