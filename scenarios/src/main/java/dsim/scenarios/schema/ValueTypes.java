@@ -220,9 +220,8 @@ public final class ValueTypes {
         }
         BigDecimal number = new BigDecimal(dotted);
         String hundredfold = number.multiply(HUNDRED).stripTrailingZeros().toPlainString();
-        return number.signum() == 0
-                ? "missing unit. Did you mean 0%?"
-                : "missing unit. Did you mean " + dotted + "% or " + hundredfold + "%?";
+        boolean mayBeFraction = number.signum() > 0 && number.compareTo(BigDecimal.ONE) <= 0;
+        return "missing unit. Did you mean " + dotted + (mayBeFraction ? "% or " + hundredfold : "") + "%?";
     }
 
     private static long whole(String text) {

@@ -117,7 +117,7 @@ class ValueTypesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "1.5 | missing unit. Did you mean 1.5% or 150%?",
+                "1.5 | missing unit. Did you mean 1.5%?",
                 "0.05 | missing unit. Did you mean 0.05% or 5%?",
                 "0 | missing unit. Did you mean 0%?",
                 "101% | a ratio must be at most 100%",
