@@ -175,23 +175,12 @@ public final class LivePage {
 
     private static byte[] compressed(byte[] bytes) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new TightGzip(compressed)) {
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return compressed.toByteArray();
-    }
-
-    /** Compresses harder than by default, because the simulator makes up nearly all of a page. The highest level gains hardly more. */
-    private static final class TightGzip extends GZIPOutputStream {
-
-        private static final int LEVEL = 8;
-
-        TightGzip(ByteArrayOutputStream target) throws IOException {
-            super(target);
-            def.setLevel(LEVEL);
-        }
     }
 
     private static String own(String file) {
