@@ -12,9 +12,9 @@ import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
-import dsim.scenarios.run.EarlyExits;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trail.EarlyExits;
 import dsim.scenarios.trial.FaultEffects;
 import dsim.scenarios.trial.RunOutcome;
 import dsim.trace.TraceEvent;
@@ -123,7 +123,8 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
                 .filter(Verdict::isVacuous)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunReport.explanation(verdict));
         String reason = Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
-        return String.join(" ", Iterables.concat(EarlyExits.in(vacuous).sentences(), List.of(reason)));
+        return String.join(
+                " ", Iterables.concat(EarlyExits.in(vacuous.sections()).sentences(), List.of(reason)));
     }
 
     /** A clause on each planned fault that should have had an effect, and had none. */

@@ -15,6 +15,7 @@ import dsim.document.Value;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.trail.EarlyExits;
 import dsim.scenarios.trail.FailedRun;
 import dsim.scenarios.trail.Trail;
 import dsim.scenarios.trail.TrailRecorder;
@@ -61,7 +62,7 @@ public final class FailureStory {
         if (!lines.isEmpty()) {
             sections.add(table(LINES, "Last lines before the failure", "line", lines));
         }
-        return sections.add(Answer.in(List.of(EarlyExits.in(result), shortForm(failure.get(), trail))))
+        return sections.add(Answer.in(List.of(EarlyExits.in(result.sections()), shortForm(failure.get(), trail))))
                 .build();
     }
 

@@ -29,6 +29,7 @@ import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Variation;
+import dsim.scenarios.trail.EarlyExits;
 import dsim.scenarios.trail.TrailRecorder;
 import dsim.sim.Simulation;
 import dsim.sim.socket.Program;
@@ -55,7 +56,7 @@ final class ProgramRun implements TraceSink {
     private final LocalTraffic traffic = new LocalTraffic();
     private final List<Duty> duties = new ArrayList<>();
     private final LastLines lastLines = new LastLines();
-    private final EarlyExits earlyExits = new EarlyExits(lastLines);
+    private final EarlyExits earlyExits = new EarlyExits(lastLines::of);
     private final UncountedMessages uncounted = new UncountedMessages();
     private final LostData lostData = new LostData();
     private boolean hasRaised;

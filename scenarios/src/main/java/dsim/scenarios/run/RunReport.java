@@ -33,6 +33,7 @@ import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
 import dsim.random.Seed;
+import dsim.scenarios.compile.Changes;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Programs;

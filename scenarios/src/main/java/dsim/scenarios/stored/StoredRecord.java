@@ -2,8 +2,8 @@ package dsim.scenarios.stored;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import dsim.scenarios.compile.Changes;
 import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.Changes;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;

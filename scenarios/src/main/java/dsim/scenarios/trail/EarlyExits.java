@@ -1,4 +1,4 @@
-package dsim.scenarios.run;
+package dsim.scenarios.trail;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Notices programs that could not get going: they exit at their start, or end because they do not find a file. */
 public final class EarlyExits implements TraceSink {
@@ -32,7 +33,7 @@ public final class EarlyExits implements TraceSink {
     private static final ImmutableList<String> MISSING_FILE =
             ImmutableList.of("FileNotFound", "NoSuchFile", "No such file");
 
-    private final LastLines lastLines;
+    private final Function<Address, Optional<String>> lastLine;
 
     /** The start of each node that has exchanged no message since. */
     private final Map<Address, Long> silentSinceNanos = new HashMap<>();
@@ -40,8 +41,8 @@ public final class EarlyExits implements TraceSink {
     private final Set<Address> exitedAtStart = new HashSet<>();
     private final Set<Address> missingFiles = new LinkedHashSet<>();
 
-    EarlyExits(LastLines lastLines) {
-        this.lastLines = lastLines;
+    public EarlyExits(Function<Address, Optional<String>> lastLine) {
+        this.lastLine = lastLine;
     }
 
     @Override
@@ -55,7 +56,7 @@ public final class EarlyExits implements TraceSink {
         } else if (event.subject() instanceof ProgramObservation.Raised raised) {
             onLastWords(node, raised.exception());
         } else if (event.subject() instanceof ProgramObservation.Exited) {
-            lastLines.of(node).ifPresent(line -> onLastWords(node, line));
+            lastLine.apply(node).ifPresent(line -> onLastWords(node, line));
             Long since = silentSinceNanos.get(node);
             if (since != null && event.timeNanos() - since <= START_NANOS) {
                 exitedAtStart.add(node);
@@ -80,7 +81,7 @@ public final class EarlyExits implements TraceSink {
     }
 
     /** A section that says so if all programs of a scenario have exited at their start. */
-    Optional<Section> section(Scenario scenario) {
+    public Optional<Section> section(Scenario scenario) {
         List<Address> programs = scenario.groups().stream()
                 .filter(Group::runsPrograms)
                 .flatMap(group -> group.addresses().stream())
@@ -92,8 +93,8 @@ public final class EarlyExits implements TraceSink {
                 ? "The program has exited at its start"
                 : (programs.size() == 2 ? "Both" : "All " + programs.size()) + " programs have exited at their start";
         String ending = programs.stream()
-                .flatMap(node -> lastLines
-                        .of(node)
+                .flatMap(node -> lastLine
+                        .apply(node)
                         .map(line -> ". The last line of " + node.host() + " was '"
                                 + Ascii.truncate(line.strip(), LINE_MAX, "...") + "'.")
                         .stream())
@@ -103,7 +104,7 @@ public final class EarlyExits implements TraceSink {
     }
 
     /** A warning that names the working directory of the first program that has missed a file. */
-    Optional<String> missingFile(Programs programs) {
+    public Optional<String> missingFile(Programs programs) {
         return missingFiles.stream()
                 .findFirst()
                 .map(node -> node.host() + " did not find a file. Its working directory is "
@@ -115,8 +116,8 @@ public final class EarlyExits implements TraceSink {
     }
 
     /** An answer that begins with the early exits of a run that has not passed; it is empty if some program went on. */
-    public static Answer in(RunResult result) {
-        return result.sections().stream()
+    public static Answer in(List<Section> ofRun) {
+        return ofRun.stream()
                 .filter(section -> section.key().equals(KEY))
                 .findFirst()
                 .map(section -> new Answer(((Paragraphs) section).paragraphs(), ImmutableList.of()).leadingWith(1))
