@@ -59,7 +59,7 @@ final class LeaderNames {
         if (!leaders.isEmpty()) {
             names.forEach(everFollowed::put);
         }
-        if (leaders.size() == 1) {
+        if (leaders.size() == 1 && nanos > 0) {
             Map<String, Long> times =
                     timeOfUse.computeIfAbsent(Iterables.getOnlyElement(leaders), any -> new LinkedHashMap<>());
             names.values().stream().distinct().forEach(name -> times.merge(name, nanos, Long::sum));
@@ -102,6 +102,7 @@ final class LeaderNames {
 
     /** Notes that the only leader has gone down while its followers used a name. */
     void onLost(String name, Address leader, Iterable<Address> pausedLeaders, Iterable<Address> followers) {
+        possibleOwners.put(name, leader);
         possibleOwners.putAll(name, pausedLeaders);
         followersAtLoss.putAll(name, followers);
         lostLeaders.putIfAbsent(name, leader);

@@ -108,12 +108,16 @@ final class Leaders implements RoleTracker {
         long elapsed = nowNanos - lastEventNanos;
         lastEventNanos = nowNanos;
         if (elapsed > 0) {
-            Map<Address, String> names = new LinkedHashMap<>(accepted);
-            names.entrySet()
-                    .removeIf(
-                            each -> !isLive(each.getKey()) || !isName(each.getValue()) || claimsToLead(each.getKey()));
-            leaderNames.onUse(names, leadingSinceNanos.keySet(), elapsed);
+            leaderNames.onUse(followedNames(), leadingSinceNanos.keySet(), elapsed);
         }
+    }
+
+    /** The name that each live follower uses for its leader. */
+    private Map<Address, String> followedNames() {
+        Map<Address, String> names = new LinkedHashMap<>(accepted);
+        names.entrySet()
+                .removeIf(each -> !isLive(each.getKey()) || !isName(each.getValue()) || claimsToLead(each.getKey()));
+        return names;
     }
 
     private void update(Address node, long nowNanos) {
@@ -142,6 +146,8 @@ final class Leaders implements RoleTracker {
 
     private void onHalt(Address node) {
         if (claimsToLead(node)) {
+            // A storm may stop a leader in the instant of its election.
+            leaderNames.onUse(followedNames(), leadingSinceNanos.keySet(), 0);
             leaderNames.onHalt(node, accepted.values());
         }
     }
