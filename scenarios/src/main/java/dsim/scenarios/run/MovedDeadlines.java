@@ -15,6 +15,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,7 +23,8 @@ import java.util.function.Supplier;
  * if that is later, and it keeps its length.
  *
  * <p>That can move a deadline into another planned fault, from which the scenario never demanded so quick a recovery. It can also move
- * a deadline beyond the fault that causes a temporary condition. A miss of such a deadline is not judged.
+ * a deadline beyond the fault that causes a temporary condition. A miss of such a deadline is not judged. If the condition never holds
+ * again, the same rules apply to a last deadline that ends with the run.
  */
 final class MovedDeadlines implements TraceSink {
 
@@ -50,10 +52,7 @@ final class MovedDeadlines implements TraceSink {
         this.all = all;
         this.periods = periods;
         this.awaitsLine = Triggers.awaitsLineAfterPlan(claim, all);
-        this.overAt = new FaultSchedule(
-                        ImmutableList.copyOf(Iterables.filter(all.entries(), FaultSchedule.Entry::isRandom)))
-                .end()
-                .toNanos();
+        this.overAt = endOf(FaultSchedule.Entry::isRandom);
         boolean hasEvent = claim.after().equals(Trigger.CALM)
                 || Triggers.firstInPlan(claim, all).isPresent();
         this.check = new Eventually(
@@ -62,7 +61,7 @@ final class MovedDeadlines implements TraceSink {
                 claim.within(),
                 hasEvent ? claim.after() : Trigger.START_OF_RUN,
                 all.end());
-        check.moveDeadlines(overAt, this::isDisturbed, (trigger, end) -> true);
+        check.moveDeadlines(overAt, this::isDisturbed, this::isDisturbed);
     }
 
     /** The check, which has to get its events through this sink. */
@@ -90,47 +89,61 @@ final class MovedDeadlines implements TraceSink {
         return check.kinds();
     }
 
-    /** A random crash counts too if it lasts until a planned crash, which may take over its node without a further event. */
     private boolean isPlanned(TraceEvent event) {
         long now = event.timeNanos();
-        List<FaultPeriod> crashes = FaultPeriod.expectedIn(all).stream()
-                .filter(fault -> fault.kind().takesDown())
-                .toList();
         return planned().stream().anyMatch(fault -> fault.from() == now || fault.to() == now)
-                || event.kind() == TraceEvent.Kind.CRASH
-                        && crashes.stream()
-                                .filter(random -> random.entry().isRandom() && random.from() <= now)
-                                .map(random -> random.to()
-                                        + random.entry().waitForSend().toNanos())
-                                .anyMatch(end -> crashes.stream()
-                                        .anyMatch(next ->
-                                                !next.entry().isRandom() && now < next.from() && next.from() <= end));
+                || event.kind() == TraceEvent.Kind.CRASH && lastsUntilPlannedCrash(now);
     }
 
-    /** Whether a missed deadline is one that the plan does not start, and that a planned fault excuses. */
+    /** A planned crash may take over the node of a random crash, without a further event. */
+    private boolean lastsUntilPlannedCrash(long now) {
+        long end = endOf(fault -> fault.isRandom()
+                && fault.fault().kind().takesDown()
+                && fault.at().toNanos() <= now);
+        return FaultPeriod.expectedIn(all).stream()
+                .filter(fault -> !fault.entry().isRandom() && fault.kind().takesDown())
+                .anyMatch(crash -> now < crash.from() && crash.from() <= end);
+    }
+
+    /** Whether a planned fault excuses a miss. Nothing excuses a deadline that begins where the plan has put it. */
     private boolean isDisturbed(long trigger, long deadline) {
-        List<FaultPeriod> planned = planned();
-        List<Long> events = Triggers.timesOf(claim.after(), planned);
-        long written =
-                claim.after().equals(Trigger.CALM) ? events.stream().findFirst().orElse(trigger) : trigger;
+        List<Long> events = Triggers.timesOf(claim.after(), planned());
         long begin = Math.max(trigger, overAt);
-        return !events.contains(begin)
-                && planned.stream().filter(fault -> fault.line().affected() > 0).anyMatch(fault -> {
-                    if (claim.check().definition().has(Trait.TEMPORARY) && fault.to() <= deadline) {
-                        return true;
-                    } else if (claim.within().isEmpty() && !(fault.kind().cuts() && fault.isInForceAt(deadline))) {
-                        return false; // the nodes had the rest of the run, and could reach each other
-                    }
-                    // The scenario demands the condition in spite of a fault that is in force at the check's event.
-                    // Only the fault's end is new.
-                    long from = events.stream().anyMatch(event -> event <= begin && fault.isInForceAt(event))
-                            ? fault.to()
-                            : fault.from();
-                    // A cut may take effect long after the deadline was met.
-                    long breaksFrom = fault.kind().cuts() ? fault.from() : from;
-                    return from <= deadline && fault.to() >= begin
-                            || brokenAt > written && breaksFrom <= brokenAt && brokenAt <= fault.to();
-                });
+        long writtenBegin =
+                claim.after().equals(Trigger.CALM) ? events.stream().findFirst().orElse(trigger) : trigger;
+        if (events.contains(begin)) {
+            return false;
+        }
+        for (FaultPeriod fault : Iterables.filter(planned(), each -> each.line().affected() > 0)) {
+            // The check demands its condition in spite of a fault that is in force at its event: only the end is new.
+            boolean isExpected = events.stream().anyMatch(event -> event <= begin && fault.isInForceAt(event));
+            long newFrom = isExpected ? fault.to() : fault.from();
+            if (overlaps(fault, newFrom, deadline)
+                    || brokenAt > writtenBegin && hasBroken(fault, newFrom)
+                    || claim.check().definition().has(Trait.TEMPORARY) && fault.to() <= deadline) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Without a time limit, only a cut that lasts until the end leaves the nodes no chance. */
+    private boolean overlaps(FaultPeriod fault, long from, long deadline) {
+        return from <= deadline
+                && claim.within()
+                        .map(within -> fault.to() >= deadline - within.toNanos())
+                        .orElse(fault.kind().cuts() && fault.isInForceAt(deadline));
+    }
+
+    /** Even an expected cut counts from its beginning, because it may take effect long after the deadline was met. */
+    private boolean hasBroken(FaultPeriod fault, long from) {
+        return (fault.kind().cuts() ? fault.from() : from) <= brokenAt && brokenAt <= fault.to();
+    }
+
+    private long endOf(Predicate<FaultSchedule.Entry> which) {
+        return new FaultSchedule(ImmutableList.copyOf(Iterables.filter(all.entries(), which::test)))
+                .end()
+                .toNanos();
     }
 
     private List<FaultPeriod> planned() {
