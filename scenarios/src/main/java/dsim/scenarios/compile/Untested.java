@@ -117,7 +117,8 @@ public record Untested(
     public Optional<String> sentence(String remedy) {
         List<String> parts = new ArrayList<>();
         if (!checks.isEmpty()) {
-            parts.add(named(checks.asList()) + ", because the scenario was changed");
+            parts.add((checks.size() == 1 ? "the as-written check of " : "the as-written checks of ")
+                    + named(checks.asList()) + " (changed scenario)");
         }
         if (!deadlines.isEmpty()) {
             parts.add((deadlines.size() == 1 ? "the original deadline of " : "the original deadlines of ")
