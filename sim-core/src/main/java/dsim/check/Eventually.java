@@ -187,7 +187,7 @@ public final class Eventually implements Expectation {
 
     /** Evaluates the condition after all events of an instant. */
     private void evaluate() {
-        if (overdue.isPresent() && condition.holds()) {
+        if (overdue.isPresent() && condition.holds() && !(condition.isVacuous() && isIncomplete())) {
             overdue = OptionalLong.empty();
         }
         if (pending.isEmpty() || !condition.holds()) {
@@ -329,8 +329,7 @@ public final class Eventually implements Expectation {
         }
         if (missed == null && overdue.isPresent()) {
             if (staysDisturbed.test(triggerOf(overdue.getAsLong()), endNanos)) {
-                return untested(endNanos, MOVED + ", and at the end, " + condition.explanation())
-                        .advising(IF_MOVED);
+                return unjudged("missed deadline", endNanos, "at the end, " + condition.explanation());
             }
             pending.addFirst(overdue.getAsLong());
             expire(endNanos);
@@ -344,13 +343,7 @@ public final class Eventually implements Expectation {
             return untested(endNanos, "the run ended before " + deadline + ", and " + condition.explanation())
                     .advising(runUntilDeadlineOf(pending.getLast()));
         } else if (hasUnjudgedMiss) {
-            return Verdict.of(
-                            name,
-                            true,
-                            new Judged(0, "deadline"),
-                            endNanos,
-                            MOVED + ", and the nodes recovered only later")
-                    .advising(IF_MOVED);
+            return unjudged("deadline", endNanos, "the nodes recovered only later");
         } else if (worst != null) {
             return passed(worst, endNanos);
         } else if (open != null) {
@@ -361,6 +354,11 @@ public final class Eventually implements Expectation {
                         .advising(runUntilDeadlineOf(fromNanos))
                 : untested(endNanos, "there was no " + after.word())
                         .advising("Make sure that a fault causes one, or change 'after'");
+    }
+
+    private Verdict unjudged(String noun, long endNanos, String outcome) {
+        return Verdict.of(name, true, new Judged(0, noun), endNanos, MOVED + ", and " + outcome)
+                .advising(IF_MOVED);
     }
 
     private Verdict untested(long endNanos, String reason) {

@@ -14,10 +14,17 @@ import java.util.function.Function;
  * The outcomes of many runs, counted. {@code sweep}, {@code hunt}, {@code grade} and {@code @SimTest} get their verdict here.
  *
  * @param stalled how many of the runs are left out because a storm allowed no progress
+ * @param suspicious how many of the vacuous runs may hide a failure
  * @param idleFaults the names of the planned faults that had no effect in any run
  */
 public record Outcomes(
-        long passed, long failed, long vacuous, long leftOut, long stalled, ImmutableList<String> idleFaults) {
+        long passed,
+        long failed,
+        long vacuous,
+        long leftOut,
+        long stalled,
+        long suspicious,
+        ImmutableList<String> idleFaults) {
 
     /** How many of the counted runs must have evidence. */
     public enum Demand {
@@ -44,6 +51,9 @@ public record Outcomes(
                 all.count(RunOutcome.LEFT_OUT),
                 runs.stream()
                         .filter(run -> faults.apply(run).isStalled() && outcome.apply(run) == RunOutcome.LEFT_OUT)
+                        .count(),
+                runs.stream()
+                        .filter(run -> faults.apply(run).mayHideFailure() && outcome.apply(run) == RunOutcome.VACUOUS)
                         .count(),
                 runs.stream()
                         .limit(1)
@@ -83,6 +93,8 @@ public record Outcomes(
             return Optional.of(
                     "A check had nothing to judge in more than half of the runs. If it works without random faults,"
                             + " give the nodes more time: raise 'stop.at', and set an early 'chaos.to'.");
+        } else if (suspicious > 0) {
+            return Optional.of(Numbers.counted(suspicious, "vacuous run") + " may hide a failure.");
         }
         return Optional.empty();
     }

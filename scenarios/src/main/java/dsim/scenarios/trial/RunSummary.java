@@ -132,6 +132,7 @@ public record RunSummary(
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
                 .putAll(faults.isStalled() ? ImmutableMap.of("withoutProgress", true) : ImmutableMap.of())
+                .putAll(faults.mayHideFailure() ? ImmutableMap.of("mayHideFailure", true) : ImmutableMap.of())
                 .putAll(ignored.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("notSimulated", ignored))
                 .putAll(
                         faults.idlePlanned().isEmpty()
@@ -176,6 +177,7 @@ public record RunSummary(
                     new FaultEffects(
                             json.get("randomFaultsMissed") instanceof Boolean missed && missed,
                             json.get("withoutProgress") instanceof Boolean stalled && stalled,
+                            json.get("mayHideFailure") instanceof Boolean hides && hides,
                             strings(json, "idleFaults")));
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());

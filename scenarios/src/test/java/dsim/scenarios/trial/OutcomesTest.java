@@ -20,7 +20,7 @@ class OutcomesTest {
         0, 1, 5, 9, FAIL,    FAIL
         """)
     void combinesRuns(long passed, long failed, long vacuous, long leftOut, Status ofEvery, Status ofHalf) {
-        Outcomes outcomes = new Outcomes(passed, failed, vacuous, leftOut, 0, ImmutableList.of());
+        Outcomes outcomes = new Outcomes(passed, failed, vacuous, leftOut, 0, 0, ImmutableList.of());
 
         assertEquals(ofEvery, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
         assertEquals(ofHalf, outcomes.verdict(Outcomes.Demand.HALF_OF_THE_RUNS));
@@ -29,7 +29,7 @@ class OutcomesTest {
     @ParameterizedTest
     @CsvSource({"5, 5, PASS", "4, 6, VACUOUS", "0, 1, VACUOUS"})
     void leavesOutAtMostHalfOfTheRunsForLackOfProgress(long passed, long stalled, Status expected) {
-        Outcomes outcomes = new Outcomes(passed, 0, 0, stalled, stalled, ImmutableList.of());
+        Outcomes outcomes = new Outcomes(passed, 0, 0, stalled, stalled, 0, ImmutableList.of());
 
         assertEquals(expected, outcomes.verdict(Outcomes.Demand.EVERY_RUN));
         assertEquals(expected, outcomes.verdict(Outcomes.Demand.HALF_OF_THE_RUNS));

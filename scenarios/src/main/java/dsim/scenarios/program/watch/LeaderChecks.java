@@ -91,7 +91,7 @@ final class LeaderChecks {
 
         @Override
         public Optional<Judged> judged() {
-            return agreed.judged();
+            return doubt().isPresent() ? Optional.of(new Judged(1, "ambiguous id")) : agreed.judged();
         }
 
         @Override
