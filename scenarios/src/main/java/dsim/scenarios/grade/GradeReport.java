@@ -152,8 +152,14 @@ public record GradeReport(
         String teachers = groups(marks, Submission::teachers);
         boolean isLackedByAll = !marks.isEmpty()
                 && marks.stream().allMatch(mark -> mark.submission().lack().isPresent());
+        boolean hasNoFaults = marks.stream()
+                .limit(1)
+                .flatMap(mark -> mark.submission().draft().compile().stream())
+                .anyMatch(graded ->
+                        graded.chaos().isEmpty() && graded.faults().entries().isEmpty());
         return Answer.of(
                         "A student passes if every seed tests all checks and none fails.",
+                        hasNoFaults ? "No faults were injected. To add random faults, use --storm." : "",
                         marks.isEmpty()
                                 ? ""
                                 : "The student's programs run in " + groups(marks, Submission::groups)

@@ -1,6 +1,7 @@
 package dsim.scenarios.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
@@ -116,5 +117,9 @@ class PlanAloneTest {
                                 .map(row -> ((Map<?, ?>) row).get("result") + " " + ((Map<?, ?>) row).get("points"))
                                 .toList());
         assertEquals(List.of("crash", "cut", "partition", "loss"), report.get("faultsLeftOut"));
+        assertFalse(report.toString().contains("No faults"));
+        lab.dsim(
+                        "grade s.yaml quick --seeds 1 --no-variations --set faults= --set expect[1].after=start --set expect[1].within=3s")
+                .assertSays(0, "No faults");
     }
 }
