@@ -129,7 +129,7 @@ final class CurrencyColumns {
     private void add(TableRow row, int column, long micros) {
         String name = name(table, column);
         Matcher units = UNITS.matcher(name);
-        Currency base = bases.map(at -> cells.currency(row, at, false)).orElse(home);
+        Currency base = bases.map(at -> cells.currency(row, at)).orElse(home);
         if (QuoteCells.isPair(name)) {
             cells.add(
                     row, column, micros, QuoteCells.first(name), QuoteCells.second(name), cells.price(row, column, 1));

@@ -34,7 +34,6 @@ final class QuoteCells {
     static final Currency HOME = Currency.of("XXX");
 
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
-    private static final Pattern LOWER_CASE_CODE = Pattern.compile("[a-z]{3}");
     private static final Pattern PAIR = Pattern.compile("[A-Z]{3}[-/_.:]?[A-Z]{3}(=X)?");
     private static final ImmutableMap<String, BigDecimal> MICROS = ImmutableMap.of(
             "ns", new BigDecimal("0.001"),
@@ -155,10 +154,8 @@ final class QuoteCells {
         return Currency.of(pair.substring(end - Currency.LETTERS, end));
     }
 
-    /** Reads a currency. Mixed case is always refused, because GBp, for example, means pence. */
-    Currency currency(TableRow row, int column, boolean mayBeLowerCase) {
-        String cell = row.cell(column);
-        String code = mayBeLowerCase && LOWER_CASE_CODE.matcher(cell).matches() ? cell.toUpperCase(Locale.ROOT) : cell;
+    Currency currency(TableRow row, int column) {
+        String code = row.cell(column);
         try {
             return Currency.of(code);
         } catch (IllegalArgumentException e) {

@@ -60,19 +60,11 @@ final class QuoteRows {
         Columns first = named.or(() -> table.sample().stream().findFirst().map(row -> positions(table, row)))
                 .orElse(new Columns(0, 1, 2, PriceColumns.of(3)));
         QuoteCells cells = new QuoteCells(table, first.time(), first.price().prices());
-        // Unless the header names the currencies, their capitals are what tells them from other columns.
-        boolean mayBeLowerCase = !table.columnsNamed(BASE).isEmpty()
-                && !table.columnsNamed(QUOTE).isEmpty();
         int rows = 0;
         for (TableRow row : table.rows()) {
             boolean omitsTime =
                     first.time() == 0 && first.base() == 1 && row.width() == 3 && QuoteCells.isCode(row.cell(0));
-            add(
-                    table,
-                    row,
-                    named.filter(at -> !omitsTime).orElseGet(() -> positions(table, row)),
-                    cells,
-                    mayBeLowerCase);
+            add(table, row, named.filter(at -> !omitsTime).orElseGet(() -> positions(table, row)), cells);
             rows++;
         }
         boolean hasBothSides = first.price().prices().size() > 1;
@@ -86,17 +78,16 @@ final class QuoteRows {
     }
 
     /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */
-    private static void add(DelimitedTable table, TableRow row, Columns at, QuoteCells cells, boolean mayBeLowerCase) {
+    private static void add(DelimitedTable table, TableRow row, Columns at, QuoteCells cells) {
         long micros = cells.micros(row, at.time());
         String pair = row.cell(at.base());
         boolean isPaired = at.base() == at.quote();
         if (isPaired && !QuoteCells.isPair(pair)) {
             throw table.mistake(row, at.base(), "expected a pair such as EUR/USD, found " + Cells.shown(pair));
         }
-        Currency base = isPaired ? QuoteCells.first(pair) : cells.currency(row, at.base(), mayBeLowerCase);
-        Currency in = isPaired
-                ? QuoteCells.second(pair)
-                : at.quote() < 0 ? QuoteCells.HOME : cells.currency(row, at.quote(), mayBeLowerCase);
+        Currency base = isPaired ? QuoteCells.first(pair) : cells.currency(row, at.base());
+        Currency in =
+                isPaired ? QuoteCells.second(pair) : at.quote() < 0 ? QuoteCells.HOME : cells.currency(row, at.quote());
         long units = at.price().units(table, row);
         List<Integer> prices = at.price().prices();
         cells.add(row, at.quote(), micros, base, in, cells.price(row, prices.get(0), units));
@@ -133,7 +124,7 @@ final class QuoteRows {
         List<Integer> pairs = pairs(table);
         if (!table.hasHeader() && pairs.equals(List.of(1)) && TableRow.usualSize(table.sample()) == 3) {
             return Optional.of(new Columns(0, 1, 1, PriceColumns.of(2)));
-        } else if (codes.size() < 2
+        } else if ((codes.size() < 2 || table.columnsNamed("pair").equals(pairs))
                 && !pairs.isEmpty()
                 && table.columnsNamed(BASE).isEmpty()) {
             int pair = table.only(pairs, "the pairs", "name one 'pair'");

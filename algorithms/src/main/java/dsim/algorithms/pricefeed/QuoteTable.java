@@ -1,5 +1,11 @@
 package dsim.algorithms.pricefeed;
 
+import com.google.common.base.CharMatcher;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * The quotes in a user's table, which has a row for each quote or a column for each currency.
  *
@@ -11,8 +17,13 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
 
     static final String COLUMNS = "time,base,quote,price";
 
+    /** A whole cell that may be a currency or a pair in lower case. Mixed case does not count, because GBp, for example, means pence. */
+    private static final Pattern LOWER_CASE =
+            Pattern.compile("(?<![^\\s,;|\"\\uFEFF])[a-z]{3}([-/_.:]?[a-z]{3})?(?![^\\s,;|\"])");
+
     /**
-     * Reads a table.
+     * Reads a table. Capitals tell currencies from other short words, so words in lower case count as currencies only if the table cannot
+     * be read otherwise.
      *
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
@@ -21,6 +32,34 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
             throw new IllegalArgumentException(
                     "XML and JSON are not supported: save the rates as CSV with the columns " + COLUMNS);
         }
+        try {
+            return readAsWritten(text);
+        } catch (IllegalArgumentException asWritten) {
+            try {
+                return readAsWritten(text.lines().map(QuoteTable::withCapitals).collect(Collectors.joining("\n")));
+            } catch (IllegalArgumentException withCapitals) {
+                // If both attempts find the same mistake, quote it as the user wrote it.
+                throw String.valueOf(asWritten.getMessage()).equalsIgnoreCase(withCapitals.getMessage())
+                        ? asWritten
+                        : withCapitals;
+            }
+        }
+    }
+
+    /** A line without digits is a header, where only a slash tells a pair from a name such as {@code symbol}. */
+    private static String withCapitals(String line) {
+        boolean isHeader = CharMatcher.inRange('0', '9').matchesNoneOf(line);
+        StringBuilder changed = new StringBuilder(line);
+        Matcher cell = LOWER_CASE.matcher(line);
+        while (cell.find()) {
+            if (!isHeader || cell.group().contains("/")) {
+                changed.replace(cell.start(), cell.end(), cell.group().toUpperCase(Locale.ROOT));
+            }
+        }
+        return changed.toString();
+    }
+
+    private static QuoteTable readAsWritten(String text) {
         return CurrencyColumns.read(RateSquare.withHeader(text)).orElseGet(() -> QuoteRows.read(text, true));
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QuoteScriptTest {
 
@@ -59,11 +60,28 @@ class QuoteScriptTest {
                         .toList());
     }
 
-    @Test
-    void readsLowerCaseCurrenciesInNamedColumns() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "to,from,rate\nusd,eur,1.1\nusd,gbp,1.25",
+                "time,pair,price\n0,eur/usd,1.1\n0,gbp/usd,1.25",
+                "time,pair,price\n0,EUR/USD,1.1\n0,gbp/usd,1.25",
+                "time,pair,price\n0,eur/usd,1.1\n0,GBP/USD,1.25",
+                "symbol;price\r\n\"eurusd\";1,1\r\n\"gbpusd\";1,25\r\n",
+                "pair,price,source\neur/usd,1.1,ecb\ngbp/usd,1.25,boe",
+                "pair,price,day,source\nEUR/USD,1.1,mon,ecb\nGBP/USD,1.25,mon,boe",
+                "pair,price,day,source\neur/usd,1.1,mon,ecb\ngbp/usd,1.25,mon,boe",
+                "eur-usd 1.1\ngbp-usd 1.25",
+                "0,eur,usd,1.1\n0,gbp,usd,1.25",
+                "time,eur/usd,gbp/usd\n0,1.1,1.25"
+            })
+    void readsLowerCaseCurrencies(String table) {
         assertEquals(
-                "0us,EUR,USD,1.1\n",
-                QuoteScript.clean("to,from,rate\nusd,eur,1.1").text());
+                "0us,EUR,USD,1.1\n0us,GBP,USD,1.25\n", QuoteScript.clean(table).text());
+    }
+
+    @Test
+    void doesNotTakePenceForPounds() {
         assertThrows(IllegalArgumentException.class, () -> QuoteScript.clean("to,from,rate\nGBp,EUR,90"));
     }
 
