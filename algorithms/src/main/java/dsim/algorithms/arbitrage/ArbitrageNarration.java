@@ -42,7 +42,7 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             .on(SubscriptionSent.class, (node, sent) -> switch (sent.why()) {
                 case FIRST -> node + " subscribes to " + sent.feed();
                 case RENEWAL -> node + " renews its subscription to " + sent.feed();
-                case SILENCE -> node + " subscribes to " + sent.feed() + " again";
+                case SILENCE -> ""; // the sentence on the silence says so
             })
             .on(
                     CycleEnded.class,
@@ -58,7 +58,10 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
                     (node, work) ->
                             node + " can still relax " + work.relaxable().route() + " after "
                                     + Numbers.counted(work.vertexCount() - 1, "round") + " of Bellman–Ford")
-            .on(FeedSilent.class, (node, silent) -> node + " has received no quotes for " + seconds(silent.since()))
+            .on(
+                    FeedSilent.class,
+                    (node, silent) -> node + " has received no quotes for " + seconds(silent.since())
+                            + ", and keeps asking for them")
             .on(
                     FeedResumed.class,
                     (node, resumed) -> node + " receives quotes again after " + seconds(resumed.after()));
@@ -69,6 +72,9 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
 
     /** If quotes have been in time before, then expired quotes come from a delay, and not from the clocks. */
     private final Set<Address> hadFreshQuotes = new HashSet<>();
+
+    /** The detectors whose current silence has been told. After the end of a feed's script, a silence lasts for ever. */
+    private final Set<Address> waiting = new HashSet<>();
 
     private final Multiset<String> finds = HashMultiset.create();
 
@@ -88,7 +94,10 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             return Optional.of(
                     event.node().host() + " receives timestamps that are " + ClockWarning.amount(ahead.millis())
                             + " ahead of its clock, so cycles may be false (see --clock feed)");
+        } else if (event.subject() instanceof FeedSilent && !waiting.add(event.node())) {
+            return Optional.empty();
         } else if (event.subject() instanceof QuotesReceived received) {
+            waiting.remove(event.node());
             if (received.inForce() > 0) {
                 expiredInARow.remove(event.node());
                 hadFreshQuotes.add(event.node());
