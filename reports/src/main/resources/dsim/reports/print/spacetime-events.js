@@ -23,22 +23,41 @@ const isRecord = (run, event) => /^[A-Z]\w*\[.*[\]…]$/.test(content(run, event
 /** Whether a text contains a record within a record or a list, which is hard to read on one line. */
 const isNested = text => /\[.*\b[A-Z]\w*\[[a-z]\w*=/.test(text);
 
-/** A readable text, in which a nested record has a line for each field, indented by its depth. Lists of plain values stay on one line. */
-function outline(text) {
-  if (!isNested(text)) return readable(text);
-  let depth = 0;
-  return readable(text).replace(/ ?\((?:(?!: )[^()])*\)|\{[^{}]*\}|( ?\(|\)|, )/g, (plain, mark) => {
-    if (!mark) return plain;
-    depth = Math.max(0, depth + (mark === ')' ? -1 : mark === ', ' ? 0 : 1));
-    return mark === ')' ? '' : '\n' + '\u2003'.repeat(depth);
-  });
+/** Splits a text at the separators that are outside all brackets. */
+function splitOutside(text, separator) {
+  const parts = [];
+  for (const piece of text.split(separator)) {
+    const last = parts.at(-1) ?? '';
+    parts.push(last.split(/[[{]/).length > last.split(/[\]}]/).length ? `${parts.pop()}, ${piece}` : piece);
+  }
+  return parts;
 }
+
+/** A value as rows of a name and a text. Each field of a record and each item of a map or a long list gets an indented row. */
+function fieldRows(text, name = '', indent = '') {
+  const [, type, inner] = /^([A-Z]\w*(?=\[(?:\]|\w+=)))?[[{](.*…$|.*(?=[\]}]$))/s.exec(text) ?? [];
+  const hasRows = type || inner?.includes('=') || inner?.length > 100;
+  if (!hasRows) return [[name, inner === '' ? 'none' : text.replace(/^2000-01-01T(.*)Z$/, '$1')]];
+  const heading = inWords(type ?? '');
+  return [[name, inner && heading === name.trim() ? '' : heading],
+    ...splitOutside(inner, type ? /, (?=\w*[=…])/ : ', ').filter(Boolean).flatMap(part => {
+      const [, key = '', value] = /^(?:([^=[{]+)=)?(.*)/s.exec(part);
+      return fieldRows(value, indent + (type ? inWords(key) : key), indent + '\u2003');
+    })];
+}
+
+/** A readable text, in which a nested record has a line for each field. */
+const outline = text => isNested(text)
+    ? fieldRows(text, '', '\u2003').map(row => row.join(row[0].trim() && ': ')).join('\n') : readable(text);
 
 /** The subject of an event, in readable form. */
 const inPlainWords = (run, event) => isRecord(run, event) ? readable(content(run, event)) : content(run, event);
 
-/** Whether the subject of an event is a nested record. A sentence only names such a record, and its fields appear below the sentence. */
-const hasOutline = (run, event) => isRecord(run, event) && isNested(content(run, event));
+/** Whether the subject of an event is a record with named fields. */
+const hasFields = (run, event) => isRecord(run, event) && /^\w+\[\w+=/.test(content(run, event));
+
+/** Whether a sentence only names the record of an event, so that its fields appear below the sentence. */
+const hasOutline = (run, event) => hasFields(run, event) && (hidesFields(run, event) || isNested(content(run, event)));
 
 const recordName = (run, event) => inWords(content(run, event).split('[')[0]);
 

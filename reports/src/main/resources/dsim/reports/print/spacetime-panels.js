@@ -24,8 +24,14 @@ function describe({run, selected}, go, detail) {
   make('b', text, {textContent: sentence(run, selected)});
   text.append(` at ${seconds(run.time[selected], 9)}`);
   if (sent !== selected) text.append(`, ${seconds(run.time[selected] - run.time[sent], 9)} after it was sent`);
-  if (hasOutline(run, sent) && !run.sentences.has(sent)) make('p', detail, {className: 'fields', textContent: outline(content(run, sent))});
-  else if (run.kind[sent] === run.SEND && content(run, sent)) make('p', detail, {textContent: inPlainWords(run, sent)});
+  const isMessage = run.kind[sent] === run.SEND;
+  if (isMessage ? hasFields(run, sent) : hasOutline(run, sent) && !run.sentences.has(sent)) {
+    const table = make('table', detail, {className: 'fields'});
+    for (const cells of fieldRows(content(run, sent)).slice(1)) {
+      const row = make('tr', table);
+      cells.forEach((textContent, column) => make(column ? 'td' : 'th', row, {textContent}));
+    }
+  } else if (isMessage && content(run, sent)) make('p', detail, {textContent: inPlainWords(run, sent)});
   const links = (title, events) => {
     if (!events.length) return;
     make('span', detail, {textContent: title});

@@ -67,9 +67,7 @@ class DiagramIT {
                 "(press('!'), press('k'), visible())",
                 "(press('c'), press('h'), visible())");
 
-        assertEquals(
-                "p3 reports accepted leader (leader: 5)",
-                seen.get(0).get("selected").asString());
+        assertEquals("p3 reports “accepted leader”", seen.get(0).get("selected").asString());
         assertEquals(25e9, seen.get(1).get("centre").asDouble(), 1e6);
         List<String> log = Files.readAllLines(directory.resolve("run/events.jsonl"));
         long sent =

@@ -300,9 +300,25 @@ class PictureIT {
                 open("Array.from({length: 80}, () => (press('j'), document.querySelector('.detail').innerText))");
 
         List<String> details = texts(seen.get(0));
-        assertTrue(details.stream().anyMatch(text -> text.contains("\n\u2003\u2003id: 54")), details.toString());
-        Pattern nested = Pattern.compile("\\(\\w+: [^)\\n]*\\(\\w+: ");
-        assertEquals(List.of(), details.stream().filter(nested.asPredicate()).toList());
+        assertTrue(details.stream().anyMatch(text -> text.contains("\n\u2003id\t54")), details.toString());
+        Pattern raw = Pattern.compile("\\(\\w+: |\\[\\w+=");
+        assertEquals(List.of(), details.stream().filter(raw.asPredicate()).toList());
+    }
+
+    @Test
+    void showsAFlatMessageFieldByFieldAndKeepsItsText() throws Exception {
+        Files.writeString(directory.resolve("own.yaml"), """
+            stop: {at: 1s}
+            nodes:
+              server: {run: uppercase-server}
+              client: {run: uppercase-client, params: {server: server, text: 'hello, <b>you</b> (all: [1])'}}
+            """);
+        run("own.yaml");
+
+        JsonNode seen = open(
+                "Array.from({length: 20}, () => (press('j'), document.querySelector('.fields')?.innerText ?? ''))");
+
+        assertTrue(texts(seen.get(0)).contains("text\tHELLO, <B>YOU</B> (ALL: [1])\ncut bytes\t0"), seen.toString());
     }
 
     /** The client connects three times, and each connection counts its messages from 1. */
