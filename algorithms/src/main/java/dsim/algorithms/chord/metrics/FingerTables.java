@@ -85,16 +85,12 @@ final class FingerTables implements TraceSink {
             String starts = IntStream.range(first, space.bits() <= RingReport.SHORT_BITS ? end : first + 1)
                     .mapToObj(k -> Peer.text(space.fingerStart(self.id(), k)))
                     .collect(Collectors.joining(", "));
-            if (first > 0 && config.isClassroom()) { // these nodes report only their successor
-                table.row(numbers, Peer.text(start), starts, "–", "not reported");
-            } else {
-                table.row(
-                        numbers,
-                        Peer.text(start),
-                        starts,
-                        finger.toString(),
-                        finger.equals(self) ? "this node" : finger.address().name());
-            }
+            table.row(
+                    numbers,
+                    Peer.text(start),
+                    starts,
+                    finger.toString(),
+                    finger.equals(self) ? "this node" : finger.address().name());
             first = end;
         }
         return table.build();
