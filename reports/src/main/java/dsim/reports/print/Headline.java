@@ -26,19 +26,23 @@ final class Headline {
 
     /**
      * The verdict as people read it. A report of marks, which has the fact {@code studentGroups}, says "open" for "vacuous". A live run that
-     * {@code hasReceived} something says "no result" for "unreachable".
+     * {@code hasReceived} something says "no result" for "unreachable", unless it {@code hasResult} from before it lost its partner.
      */
     static String verdict(Document document) {
         if (document.status() == Status.UNREACHABLE
-                && facts(document)
-                        .anyMatch(fact ->
-                                fact.key().equals("hasReceived") && fact.value().equals(Value.of(true)))) {
+                && isTrue(document, "hasReceived")
+                && !isTrue(document, "hasResult")) {
             return "no result";
         }
         boolean hasMarks = facts(document).anyMatch(fact -> fact.key().equals("studentGroups"));
         return hasMarks && document.status() == Status.VACUOUS
                 ? "open"
                 : document.status().toString();
+    }
+
+    private static boolean isTrue(Document document, String key) {
+        return facts(document)
+                .anyMatch(fact -> fact.key().equals(key) && fact.value().equals(Value.of(true)));
     }
 
     private static Stream<Facts.Fact> facts(Document document) {

@@ -62,14 +62,15 @@ public final class TextPrinter {
 
     /**
      * The short answer. If it shows the trail of a failure and is too long, it first loses the evidence after the trail, then its later
-     * warnings, and then its later sentences. Its last line then says that a part is missing.
+     * warnings, and then its later sentences. Its last line then says that a part is missing. Warnings among the evidence take the place of
+     * the document's warnings.
      */
     private static String brief(Document document, TextStyle style) {
         Answer answer = Answer.in(document.sections());
         List<Section> evidence = new ArrayList<>(answer.evidence());
-        List<Section> warnings = new ArrayList<>(document.sections().stream()
-                .filter(section -> section.key().equals("warnings"))
-                .toList());
+        List<Section> ownWarnings = warningsIn(evidence);
+        evidence.removeAll(ownWarnings);
+        List<Section> warnings = ownWarnings.isEmpty() ? warningsIn(document.sections()) : ownWarnings;
         List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer));
         int trail = Iterables.indexOf(evidence, Headline::isTrail);
         String more = MORE;
@@ -98,6 +99,12 @@ public final class TextPrinter {
             }
             more = MORE + " (a part of this answer did not fit here)";
         }
+    }
+
+    private static List<Section> warningsIn(List<Section> sections) {
+        return sections.stream()
+                .filter(section -> section.key().equals("warnings"))
+                .toList();
     }
 
     private static Paragraphs withoutLastWarning(Paragraphs warnings) {

@@ -196,11 +196,16 @@ public final class RunReport {
         if (world == World.SIMULATED) {
             all.add(new Paragraphs("theory", "Theory", result.theory()));
         }
+        Answer answer = answer();
         if (unreachable.isEmpty()
                 && (world == World.SIMULATED || !scenario.claims().isEmpty())) {
             all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
+            List<String> fewer = new ArrayList<>(warnings);
+            if (fewer.removeAll(RunAnswer.needlessWarnings(result))) {
+                answer = answer.showing(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(fewer)));
+            }
         }
-        all.add(footer(), answer());
+        all.add(footer(), answer);
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
     }
 
@@ -227,7 +232,7 @@ public final class RunReport {
     /** The sections that a command has added are its result, unless they contain an answer. */
     private Answer answer() {
         if (unreachable.isPresent()) {
-            return Answer.of();
+            return hasResult() ? Answer.in(sections) : Answer.of();
         }
         Answer ofCommand = Answer.in(sections);
         if (world != World.SIMULATED && !ofCommand.sentences().isEmpty()) {
@@ -238,6 +243,13 @@ public final class RunReport {
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
+    }
+
+    /** Whether a live command states that it had a result before it lost its partner. */
+    private boolean hasResult() {
+        return sections.stream()
+                .anyMatch(section -> section instanceof Facts stated
+                        && stated.facts().stream().anyMatch(fact -> fact.key().equals("hasResult")));
     }
 
     private static boolean isShown(Section section) {

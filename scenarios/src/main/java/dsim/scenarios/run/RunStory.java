@@ -8,13 +8,16 @@ import dsim.document.Numbers;
 import dsim.fault.FaultReport;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The few events of a run that a reader has to know, in words: its faults, and who holds its roles. The only changes that it leaves
@@ -110,13 +113,17 @@ final class RunStory {
     }
 
     /** For each role, sentences on the times in which it has no holder or several, since it first had one. */
-    ImmutableList<String> gapsAndOverlaps() {
+    ImmutableList<String> gapsAndOverlaps(boolean isLive) {
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
         for (List<Period> periods : byRole()) {
             RoleChange first = periods.get(0).change();
             String since = first.atNanos() == 0 ? "In all, " : "Apart from the start, ";
             total(periods, holders -> holders == 0, "gap")
                     .ifPresent(total -> sentences.add(since + "no node " + verb(first.role(), true) + total));
+            if (isLive && losesHolderElsewhere(periods)) {
+                sentences.add("The gap after another program's " + first.role()
+                        + " counts only from when this run noticed it, so it may have been longer.");
+            }
             if (periods.stream()
                     .anyMatch(period -> period.holders() > 1 && period.isListed())) { // others are handovers
                 total(periods, holders -> holders > 1, "overlap")
@@ -125,6 +132,15 @@ final class RunStory {
             }
         }
         return sentences.build();
+    }
+
+    /** Whether a gap follows a holder outside a live run. The run cannot see when such a holder has ended. */
+    private boolean losesHolderElsewhere(List<Period> periods) {
+        Set<Address> own = new HashSet<>();
+        result.scenario().groups().forEach(group -> own.addAll(group.addresses()));
+        return IntStream.range(1, periods.size())
+                .anyMatch(i -> periods.get(i).holders() == 0
+                        && !own.containsAll(periods.get(i - 1).change().holders()));
     }
 
     /** The total length of some periods, such as {@code for 6.6 s (3 gaps).} Periods of the kind that follow each other count as one. */

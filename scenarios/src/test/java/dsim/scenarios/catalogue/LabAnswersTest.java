@@ -87,6 +87,13 @@ class LabAnswersTest {
     }
 
     @Test
+    void chordShowsAllFingersUnderTheRulesOfTheCourse() {
+        JsonNode report = run(ExitCode.OK, "chord-paper-ring", "nodes.n.params.rules=classroom");
+
+        assertEquals(List.of("14", "21", "32", "42"), rows(report.get("fingers"), "id"));
+    }
+
+    @Test
     void chordFingersWrapRoundToTheMemberItself() {
         JsonNode report = run(ExitCode.OK, "chord-paper-ring", "nodes.n.count=3", "nodes.n.params.ids=[1,60,62]");
 
@@ -152,5 +159,21 @@ class LabAnswersTest {
 
         assertTrue(answer.contains("bitcoin-lab"), answer);
         assertFalse(answer.contains("done-between"), answer);
+    }
+
+    /** The peer crashes before it has sent the block, before its first verdict, before its second verdict, and afterwards. */
+    @ParameterizedTest
+    @CsvSource({"100ms, 1, got no block", "330ms, 5, high-hash", "370ms, 0, not submitted", "1s, 0, above the target"})
+    void bitcoinAnswersOnOneScreenIfThePeerCrashes(String time, int exitCode, String fact) {
+        String fault = "faults=[{at: " + time + ", crash: peer}]";
+
+        Shell.Said said =
+                Shell.in(directory).with("COLUMNS", "80").run("run", "bitcoin-lab", "--brief", "--set", fault);
+
+        said.assertSays(exitCode, "peer crashes", fact);
+        assertTrue(said.out().lines().count() < 24, said.out());
+        assertEquals(
+                exitCode == ExitCode.OK ? 0 : 1,
+                run(exitCode, "bitcoin-lab", fault).get("warnings").size());
     }
 }

@@ -129,6 +129,19 @@ class OrdinaryLiveRunsIT {
     }
 
     @Test
+    void keepsTheCorrectionsOfASlaveWhoseMasterEndsFirst() {
+        try (Running master = start("serve berkeley --port 0 --every 200ms");
+                Running slave = start("live berkeley " + address(master) + " --every 100ms --offset=-20min --brief")) {
+            slave.prints("corrects its clock");
+            master.stop();
+
+            slave.prints("has no master")
+                    .stop()
+                    .assertSays(4, "would be corrected by", "forward by", "UNREACHABLE master");
+        }
+    }
+
+    @Test
     void correctsAClockInABerkeleyGroupOfTwo() throws IOException {
         String first;
         String second;

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.document.Answer;
 import dsim.random.Seed;
@@ -27,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The story and the answer of shipped scenarios agree with their events. */
@@ -172,5 +175,33 @@ class StoryTest {
                         "seed " + seed + ": " + state);
             }
         }
+    }
+
+    /** A live run sees the end of its own leader at once, but notices the end of another program's leader only later. */
+    @ParameterizedTest
+    @CsvSource({"student1, false", "2/2000000, true"})
+    void saysIfAGapCountsOnlyFromWhenItWasNoticed(String leader, boolean isNoticedLate) {
+        RunResult run = ScenarioRun.of(scenario("gcd-birthday-election", 1));
+        ImmutableList<RoleChange> roles = ImmutableList.of(
+                new RoleChange(0, "leader", ImmutableList.of(Address.of(leader, 1))),
+                new RoleChange(1_000_000_000, "leader", ImmutableList.of()));
+        RunResult live = new RunResult(
+                run.scenario(),
+                run.outcome(),
+                run.digest(),
+                run.marks(),
+                run.virtualNanos(),
+                run.verdicts(),
+                run.ledger(),
+                run.metrics(),
+                roles,
+                run.sections(),
+                run.theory(),
+                run.warnings(),
+                run.thrown());
+
+        String sentences = new RunStory(live).gapsAndOverlaps(true).toString();
+
+        assertEquals(isNoticedLate, sentences.contains("noticed"), sentences);
     }
 }

@@ -230,7 +230,9 @@ final class BlockReport {
     /** To fit one screen, this answer shows a table of transactions only if the table has one row and nothing else needs explaining. */
     private Answer answerOfPeer(TamperedBlock it) {
         Redirection change = it.tampering().redirection();
-        boolean hasTable = options.all() || (block.transactions().size() == 1 && reactions.isConclusive());
+        // The lines on a crash, or on dsim's own verdict, leave no room for a table of transactions.
+        boolean hasTable = options.all()
+                || (block.transactions().size() == 1 && reactions.isConclusive() && !reactions.hasPeerCrashed());
         String transactions =
                 reactions.count() > FEW_VERDICTS ? BlockAnswer.total(block) : BlockAnswer.transactionsInWords(block);
         Answer sentences = Answer.of(
@@ -243,9 +245,8 @@ final class BlockReport {
         Answer answer = hasTable
                 ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions()))
                 : Answer.of(String.join(" ", sentences.sentences()));
-        return answer.showing(
-                BlockAnswer.withoutTitle(beforeAndAfter(it, Optional.empty())),
-                BlockAnswer.withoutTitle(reactions.brief()));
+        Answer ofBlock = answer.showing(BlockAnswer.withoutTitle(beforeAndAfter(it, Optional.empty())));
+        return reactions.areLostInCrash() ? ofBlock : ofBlock.showing(BlockAnswer.withoutTitle(reactions.brief()));
     }
 
     /** The result of dsim's validation, for a run in which the peer has given no reason. */

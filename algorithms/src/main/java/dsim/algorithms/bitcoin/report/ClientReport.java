@@ -56,13 +56,15 @@ public final class ClientReport implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         fetches.on(event);
-        if (client.isEmpty()) {
+        if (event.kind() == TraceEvent.Kind.CRASH) {
+            reactions.on(event);
+        } else if (client.isEmpty()) {
             awaitBlock(event);
         } else if (!isDone && (client.get().equals(event.node()) || event.subject() instanceof BlockRejected)) {
             reactions.on(event);
             isDone = event.subject() instanceof ClientObservation.Done;
             if (event.subject() instanceof TamperingFailed) {
-                noteObstacle(event);
+                obstacle = BitcoinNarration.SENTENCES.apply(event).orElseThrow() + ".";
             }
         }
     }
@@ -73,26 +75,25 @@ public final class ClientReport implements ReportObserver {
             fetched = Optional.of(block);
             obstacle = "";
         } else if (event.subject() instanceof PeerFailed failed && candidates.contains(event.node())) {
-            noteObstacle(event);
+            obstacle = fetches.explanation() + ".";
             if (failed.failure() == Failure.TOO_SHORT) {
                 obstacle += " The scenario bitcoin-lab has the blocks up to height 10,000.";
             }
         }
     }
 
-    private void noteObstacle(TraceEvent event) {
-        obstacle = BitcoinNarration.SENTENCES.apply(event).orElseThrow() + ".";
-    }
-
     @Override
     public ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        if (fetched.isPresent() && tampers(config) && obstacle.isEmpty()) {
+        Section statistics = new Paragraphs("", "Statistics", ImmutableList.of(fetches.inWords()));
+        if (fetched.isEmpty() && !obstacle.isEmpty()) {
+            return ImmutableList.of(statistics, Answer.of(obstacle));
+        } else if (fetched.isPresent() && tampers(config) && obstacle.isEmpty()) {
             Fetched block = fetched.get();
             BlockReport report = new BlockReport(
                     BlockOptions.of(config), List.of(), block.block(), FetchReport.context(config.network(), block));
             return sections.addAll(report.reactions(reactions).sectionsOfRun())
-                    .add(new Paragraphs("", "Statistics", ImmutableList.of(fetches.inWords())))
+                    .add(statistics)
                     .build();
         }
         fetched.map(block -> BlockAnswer.transactions(block.block(), true))

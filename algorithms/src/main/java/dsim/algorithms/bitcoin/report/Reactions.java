@@ -13,9 +13,11 @@ import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** What peers do with the versions of a block that one client submits, and the reasons that they give. */
 final class Reactions implements TraceSink {
@@ -30,6 +32,7 @@ final class Reactions implements TraceSink {
             String details) {}
 
     private final List<Row> rows = new ArrayList<>();
+    private final Set<String> crashedHosts = new HashSet<>();
     private Optional<Submitting> submission = Optional.empty();
 
     /** Bitcoin Core sends no reason, but a node of the same run reports it, as Core does in its log. */
@@ -40,7 +43,9 @@ final class Reactions implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof Submitting next) {
+        if (event.kind() == TraceEvent.Kind.CRASH) {
+            crashedHosts.add(event.node().host());
+        } else if (event.subject() instanceof Submitting next) {
             submission = Optional.of(next);
             logged = Optional.empty();
         } else if (event.subject() instanceof BlockRejected rejected && logged.isEmpty()) {
@@ -96,6 +101,15 @@ final class Reactions implements TraceSink {
         return isAnyAccepted || isLastRejected;
     }
 
+    boolean hasPeerCrashed() {
+        return rows.stream().anyMatch(row -> crashedHosts.contains(row.peer.host()));
+    }
+
+    /** Whether the peer has crashed without judging any version. */
+    boolean areLostInCrash() {
+        return hasPeerCrashed() && !isAnyAccepted && rows.stream().allMatch(row -> row.reason.isEmpty());
+    }
+
     /** One line for each version. */
     Table brief() {
         return Table.of("", "Verdicts of the peer", rows)
@@ -105,8 +119,15 @@ final class Reactions implements TraceSink {
                         rows.isEmpty()
                                 ? "verdict"
                                 : "verdict of " + rows.get(0).peer.name(),
-                        row -> row.reason.map(reason -> "rejected: " + reason).orElse(row.details))
+                        this::verdict)
                 .build();
+    }
+
+    /** The client only guesses why it could not submit a version. After a crash of the peer, that guess would mislead. */
+    private String verdict(Row row) {
+        return row.reason
+                .map(reason -> "rejected: " + reason)
+                .orElse(row.hash.isEmpty() && hasPeerCrashed() ? "not submitted" : row.details);
     }
 
     Table table() {
