@@ -116,6 +116,19 @@ class AlphaCommandTest {
     }
 
     @Test
+    void showsTheExponentOfOneSmallSizeAsBesideOtherSizes() {
+        String alone =
+                measure("--rules", "top-half", "--sizes", "12", "--brief").out();
+        String both =
+                measure("--rules", "top-half", "--sizes", "12,20", "--brief").out();
+        String firstExponent = "(?s).*\\n  top-half .*?(\\d+\\.\\d\\d).*";
+
+        assertEquals(
+                Double.parseDouble(both.replaceAll(firstExponent, "$1")),
+                Double.parseDouble(alone.replaceAll(firstExponent, "$1")));
+    }
+
+    @Test
     void beginsWithTheVerdictOnTheClaimAndWithTheDegrees() throws IOException {
         String text = measure("--rules", "top-half", "--sizes", "40", "--bootstrap", "0", "--brief", "--html", "a.html")
                 .out()

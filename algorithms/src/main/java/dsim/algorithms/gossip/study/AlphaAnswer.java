@@ -18,7 +18,6 @@ import dsim.reports.wording.PValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The answer of {@code measure alpha}: whether the claim of a lab holds, which rules build a power law, and their exponents. */
 final class AlphaAnswer {
@@ -40,16 +39,11 @@ final class AlphaAnswer {
     private static Table ofOneSize(AlphaReport report) {
         return Table.of(
                         "",
-                        "α by the discrete fit, with its 95 % interval and p-value",
+                        "α by the discrete fit, with its 95 % interval and p-value" + footnote(report),
                         Lists.transform(report.rules(), report::largest))
-                .words("", "rule", fit -> fit.theory().title())
+                .words("", "rule", AlphaAnswer::markedRule)
                 .numbers("", "peers", DegreeFit::n)
-                .numbers(
-                        "",
-                        "α",
-                        fit -> Optional.of(fit)
-                                .filter(any -> fit.isLargeEnough() && !fit.isEven())
-                                .map(AlphaAnswer::estimate))
+                .numbers("", "α", AlphaAnswer::estimate)
                 .numbers(
                         "",
                         "p",
@@ -62,12 +56,18 @@ final class AlphaAnswer {
     }
 
     /** The discrete fit of evenly spread degrees finds no tail and means nothing. So these rules get the usual fit, which the lab uses. */
+    private static String footnote(AlphaReport report) {
+        return report.rules().stream().map(report::largest).anyMatch(DegreeFit::isEven) ? "; * by the usual fit" : "";
+    }
+
+    private static String markedRule(DegreeFit largest) {
+        return largest.theory().title() + (largest.isEven() ? " *" : "");
+    }
+
     private static Table bySize(AlphaReport report) {
-        Predicate<AttachmentTheory> isEven = rule -> report.largest(rule).isEven();
-        String title = "α by the discrete fit, in parentheses for small samples"
-                + (report.rules().stream().anyMatch(isEven) ? "; * by the usual fit" : "");
-        Table.Columns<AttachmentTheory> table = Table.of("", title, report.rules())
-                .words("", "rule", rule -> rule.title() + (isEven.test(rule) ? " *" : ""));
+        String title = "α by the discrete fit, in parentheses for small samples" + footnote(report);
+        Table.Columns<AttachmentTheory> table =
+                Table.of("", title, report.rules()).words("", "rule", rule -> markedRule(report.largest(rule)));
         for (int n : report.sizes()) {
             table.numbers(
                     "",
@@ -75,12 +75,14 @@ final class AlphaAnswer {
                     rule -> report.of(rule).stream()
                             .filter(fit -> fit.n() == n)
                             .findFirst()
-                            .flatMap(fit -> isEven.test(rule)
-                                    ? fit.usualAlpha().map(alpha -> Numbers.fixed(alpha, 2))
-                                    : discreteAlpha(fit)));
+                            .flatMap(fit -> report.largest(rule).isEven() ? usualAlpha(fit) : discreteAlpha(fit)));
         }
         return table.words("", "last N: power law?", rule -> finding(report.largest(rule)))
                 .build();
+    }
+
+    private static Optional<String> usualAlpha(DegreeFit fit) {
+        return fit.usualAlpha().map(alpha -> Numbers.fixed(alpha, 2));
     }
 
     private static Optional<String> discreteAlpha(DegreeFit fit) {
@@ -151,13 +153,16 @@ final class AlphaAnswer {
         }
         boolean isTooSmall = report.sizes().last() < AlphaStudy.PROTOCOL_MAX
                 && report.rules().stream().anyMatch(rule -> rule.exponent().isPresent());
-        return "No overlay passes the test for a power law"
+        return "No overlay clearly follows a power law"
                 + (isTooSmall ? "; these are too small to show one: try --sizes 10000." : ".");
     }
 
-    private static String estimate(DegreeFit fit) {
-        return Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2)
-                + interval(fit).map(ends -> " (" + ends + ")").orElse("");
+    private static Optional<String> estimate(DegreeFit fit) {
+        String ends = interval(fit)
+                .filter(any -> fit.isLargeEnough())
+                .map(both -> " (" + both + ")")
+                .orElse("");
+        return fit.isEven() ? usualAlpha(fit) : discreteAlpha(fit).map(alpha -> alpha + ends);
     }
 
     private static Optional<String> interval(DegreeFit fit) {
