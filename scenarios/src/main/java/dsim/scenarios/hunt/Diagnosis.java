@@ -57,7 +57,8 @@ public record Diagnosis(Chaos chaos, Shrinker.Failing smallest) {
         return words.isEmpty() || !smallest.result().scenario().hasPrograms()
                 ? ""
                 : "This failure needs "
-                        + FaultWords.listed(words.stream().distinct().toList()) + ".";
+                        + FaultWords.listed(words.stream().distinct().toList())
+                        + (needed().count() > CLAUSES_MAX ? ". Some may only set the timing." : ".");
     }
 
     private boolean endsBeforeFailure(FaultReport.Line fault) {

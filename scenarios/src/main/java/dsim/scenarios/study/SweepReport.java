@@ -257,8 +257,9 @@ public final class SweepReport {
                         || result.outcomesAt(index).lack().isPresent())
                 .mapToObj(points::get)
                 .map(at -> (points.size() == 1
-                                ? "The sweep"
-                                : "The point with " + labels.phrase(at.point().values())) + " is vacuous"
+                                ? "With the random faults, the sweep"
+                                : "The point with " + labels.phrase(at.point().values()))
+                        + " is vacuous"
                         + at.outcomes()
                                 .lack()
                                 .map(lack -> ". " + lack)
