@@ -20,6 +20,7 @@ final class QuoteRows {
     private static final String BASE = "(base|from)(currency|ccy)?";
     private static final String QUOTE = "(quote|to)(currency|ccy)?";
     private static final String PAIR = "(currency|ccy)?pair|symbol|instrument|ticker|market";
+    private static final String CODE = "(iso|char|currency)?code|currency";
     private static final String PRICE = "price|(exchange)?rate";
     private static final TableKind KIND = new TableKind(
             row -> row.filled() > 1
@@ -52,7 +53,10 @@ final class QuoteRows {
      * @throws IllegalArgumentException with line, column and the expected syntax
      */
     static QuoteTable read(String text, boolean isFile) {
-        DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
+        return read(tableIn(text), isFile);
+    }
+
+    private static QuoteTable read(DelimitedTable table, boolean isFile) {
         Optional<Columns> named = ticks(table).or(() -> named(table));
         if (named.isEmpty()) {
             PriceColumns.refuseOthers(table, List.of());
@@ -75,6 +79,31 @@ final class QuoteRows {
         return cells.table(
                 remarks.isEmpty() && table.isWhole(rows),
                 table.summary(named.map(Columns::used).orElse(List.of()), rows) + remarks);
+    }
+
+    /**
+     * Reads a file in which capitals say nothing, so that {@code KRAKEN} need not be a pair. The header must name the columns of the
+     * currencies, unless a separator or the usual order of a table without a header shows them.
+     */
+    static Optional<QuoteTable> readIfCurrenciesAreClear(String text) {
+        DelimitedTable table = tableIn(text);
+        Optional<Columns> columns = ticks(table).or(() -> named(table));
+        boolean areClear = columns.map(at -> areCurrenciesClear(table, at)).orElse(!table.hasHeader());
+        return areClear ? Optional.of(read(table, true)) : Optional.empty();
+    }
+
+    private static boolean areCurrenciesClear(DelimitedTable table, Columns at) {
+        if (at.base() == at.quote()) {
+            return table.columnsNamed(PAIR).contains(at.base())
+                    || table.columnsOf(cell -> cell.length() > 2 * Currency.LETTERS)
+                            .contains(at.base());
+        }
+        List<Integer> named = table.columnsNamed(String.join("|", BASE, QUOTE, CODE));
+        return !table.hasHeader() || named.contains(at.base()) && (at.quote() < 0 || named.contains(at.quote()));
+    }
+
+    private static DelimitedTable tableIn(String text) {
+        return DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
     }
 
     /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */
@@ -131,8 +160,7 @@ final class QuoteRows {
             return Optional.of(beside(table, pair, pair));
         }
         if (table.columnsNamed(BASE).isEmpty() && table.columnsNamed(QUOTE).isEmpty()) {
-            if (codes.size() == 1
-                    && !table.columnsNamed("(iso|char|currency)?code|currency").isEmpty()) {
+            if (codes.size() == 1 && !table.columnsNamed(CODE).isEmpty()) {
                 return Optional.of(beside(table, codes.get(0), -1));
             }
             boolean isUsual = codes.equals(List.of(1, 2))

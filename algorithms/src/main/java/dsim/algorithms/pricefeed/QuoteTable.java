@@ -2,6 +2,7 @@ package dsim.algorithms.pricefeed;
 
 import com.google.common.base.CharMatcher;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +37,10 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
             return readAsWritten(text);
         } catch (IllegalArgumentException asWritten) {
             try {
-                return readAsWritten(text.lines().map(QuoteTable::withCapitals).collect(Collectors.joining("\n")));
+                return CurrencyColumns.read(RateSquare.withHeader(withCapitals(text, line -> true)))
+                        .or(() -> QuoteRows.readIfCurrenciesAreClear(
+                                withCapitals(text, CharMatcher.inRange('0', '9')::matchesNoneOf)))
+                        .orElseThrow(() -> asWritten);
             } catch (IllegalArgumentException withCapitals) {
                 // If both attempts find the same mistake, quote it as the user wrote it.
                 throw String.valueOf(asWritten.getMessage()).equalsIgnoreCase(withCapitals.getMessage())
@@ -46,9 +50,14 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
         }
     }
 
-    /** A line without digits is a header, where only a slash tells a pair from a name such as {@code symbol}. */
-    private static String withCapitals(String line) {
-        boolean isHeader = CharMatcher.inRange('0', '9').matchesNoneOf(line);
+    private static String withCapitals(String text, Predicate<String> mayBeHeader) {
+        return text.lines()
+                .map(line -> lineWithCapitals(line, mayBeHeader.test(line)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** In a header, only a slash tells a pair from a name such as {@code symbol}. */
+    private static String lineWithCapitals(String line, boolean isHeader) {
         StringBuilder changed = new StringBuilder(line);
         Matcher cell = LOWER_CASE.matcher(line);
         while (cell.find()) {

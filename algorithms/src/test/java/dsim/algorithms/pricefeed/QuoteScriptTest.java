@@ -80,6 +80,20 @@ class QuoteScriptTest {
                 "0us,EUR,USD,1.1\n0us,GBP,USD,1.25\n", QuoteScript.clean(table).text());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "exchange,symbol,price\nkraken,BTCUSDT,100\ngemini,ETHUSDT,10",
+                "kraken,100\ngemini,10",
+                "currency,rate\ndollar,1.1\nrouble,90",
+                "currency,source,rate\nusd,ecb,1.1\ngbp,ecb,0.9",
+                "time,currency,source,rate\n0,usd,ecb,1.1\n0,gbp,ecb,0.9",
+                "date,min,max,avg,p95\n2024-01-02,1,3,2,2.9"
+            })
+    void doesNotTakeOtherWordsForCurrencies(String table) {
+        assertThrows(IllegalArgumentException.class, () -> QuoteScript.clean(table));
+    }
+
     @Test
     void doesNotTakePenceForPounds() {
         assertThrows(IllegalArgumentException.class, () -> QuoteScript.clean("to,from,rate\nGBp,EUR,90"));
