@@ -47,6 +47,8 @@ class HiddenFailuresTest {
     @CsvSource(delimiter = '|', textBlock = """
         3 | stubborn | sweep s.yaml --seeds 269..270                | 5
         3 | stubborn | hunt s.yaml --seeds 269..270 --no-variations | 5
+        3 | correct  | run s.yaml --seed 113                        | 5
+        3 | correct  | run s.yaml --seed 381                        | 5
         4 | correct  | run s.yaml --seed 55                         | 0
         4 | correct  | run s.yaml --seed 199                        | 5
         """)

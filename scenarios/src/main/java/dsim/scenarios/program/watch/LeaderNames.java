@@ -30,6 +30,9 @@ final class LeaderNames {
     private final SetMultimap<String, Address> possibleOwners = LinkedHashMultimap.create();
     private final SetMultimap<String, Address> followersAtLoss = LinkedHashMultimap.create();
 
+    /** For each name, the nodes that had led by the time that a leader went down under the name. */
+    private final SetMultimap<String, Address> earlierLeaders = LinkedHashMultimap.create();
+
     /** The new names to which followers have switched while no node led. In a ring, the winner may be the last to learn the result. */
     private final Set<String> ofNextLeader = new LinkedHashSet<>();
 
@@ -101,16 +104,29 @@ final class LeaderNames {
     }
 
     /** Notes that the only leader has gone down while its followers used a name. */
-    void onLost(String name, Address leader, Iterable<Address> pausedLeaders, Iterable<Address> followers) {
+    void onLost(
+            String name,
+            Address leader,
+            Iterable<Address> pausedLeaders,
+            Iterable<Address> followers,
+            Set<Address> haveLed) {
         possibleOwners.put(name, leader);
         possibleOwners.putAll(name, pausedLeaders);
         followersAtLoss.putAll(name, followers);
+        earlierLeaders.putAll(name, haveLed);
         lostLeaders.putIfAbsent(name, leader);
     }
 
     /** The leader that went down under a name. */
     Optional<Address> lostLeader(String name) {
         return Optional.ofNullable(lostLeaders.get(name));
+    }
+
+    /** Whether lagging followers may still have meant this node when another leader went down under a name. */
+    boolean mayStemFromEarlierTerm(String name, Address node) {
+        return earlierLeaders.containsEntry(name, node)
+                && !everFollowed.containsEntry(node, name)
+                && otherName(node, name).isEmpty();
     }
 
     boolean mayMean(String name, Address node) {

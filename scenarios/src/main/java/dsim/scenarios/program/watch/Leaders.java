@@ -168,7 +168,8 @@ final class Leaders implements RoleTracker {
             }
         });
         if (followers.keySet().size() == 1 && !ids.containsKey(node)) {
-            leaderNames.onLost(followers.keySet().iterator().next(), node, loss.pausedLeaders(), followers.values());
+            leaderNames.onLost(
+                    followers.keySet().iterator().next(), node, loss.pausedLeaders(), followers.values(), haveLed);
         }
     }
 
@@ -301,12 +302,16 @@ final class Leaders implements RoleTracker {
                                 && !loss.pausedLeaders().contains(leader))
                         .map(loss ->
                                 "has named no leader since " + loss.leader().host() + " went down")
-                : leaderNames
-                        .lostLeader(id)
-                        .filter(any -> !names(id, leader) && !leaderNames.mayMean(id, leader))
+                : formerLeaderMeantBy(id, leader)
+                        .filter(any -> !leaderNames.mayStemFromEarlierTerm(id, leader))
                         .map(lost ->
                                 "follows " + id + ", which was " + lost.host() + " (if not, add a rule with 'id')");
         return state.map(text -> new Objection(follower, follower.host() + " " + text + ", but " + description()));
+    }
+
+    /** The leader that went down under a name, unless the name may stand for the present leader. */
+    private Optional<Address> formerLeaderMeantBy(String id, Address leader) {
+        return leaderNames.lostLeader(id).filter(any -> !names(id, leader) && !leaderNames.mayMean(id, leader));
     }
 
     /** Says which follower uses a name that may stand for the leader, but also for a leader that was lost. */
@@ -322,9 +327,10 @@ final class Leaders implements RoleTracker {
     }
 
     private Stream<String> ambiguity(Address follower, String id, Address leader) {
-        return leaderNames
+        Stream<Address> rivals = leaderNames
                 .rivalsFor(id, leader)
-                .filter(lost -> !ids.containsKey(lost) && !id.equals(accepted.get(lost)))
+                .filter(lost -> !ids.containsKey(lost) && !id.equals(accepted.get(lost)));
+        return Stream.concat(rivals, formerLeaderMeantBy(id, leader).stream())
                 .map(lost -> follower.host() + " follows " + id + ", which may be the leader " + leader.host()
                         + " or the former leader " + lost.host());
     }
