@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Tolerance;
 import dsim.fault.plan.FaultPeriod;
+import dsim.network.DropReason;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -21,13 +22,20 @@ import java.util.stream.Stream;
 /**
  * Keeps enough nodes for a correct program to recover from the faults. If only the crashed leader were left, no program could elect
  * another. Many protocols need a majority, so a majority of each group, and of the nodes that the failed check judges, has to keep running.
+ * Each group also keeps a node that the faults have spared, because a mended client may turn to that server.
  * While the network is cut, it is unknown which nodes could still help each other, so all of them stay.
  */
 final class Survivors {
 
+    private static final ImmutableSet<String> LOSSES =
+            ImmutableSet.of(DropReason.LOSS.toString(), DropReason.CUT.toString());
+
     private final Shrinker.Failing failing;
     private final Set<String> judged;
     private final Set<String> halted = new HashSet<>();
+
+    /** The nodes that were halted at some time, or at either end of a lost message. */
+    private final Set<String> hit = new HashSet<>();
 
     Survivors(Candidates search) {
         failing = search.best();
@@ -35,9 +43,7 @@ final class Survivors {
                 .flatMap(check -> failing.original().groups().stream().filter(group -> judges(check, group)))
                 .flatMap(group -> namesIn(group).stream())
                 .collect(ImmutableSet.toImmutableSet());
-        if (!judged.isEmpty()
-                && search.faults().stream()
-                        .anyMatch(entry -> entry.fault().kind().halts())) {
+        if (!judged.isEmpty() && !search.faults().isEmpty()) {
             search.repeat(this::follow);
         }
     }
@@ -64,8 +70,11 @@ final class Survivors {
         String node = event.node().host();
         if (event.timeNanos() <= failing.failure().atNanos()) {
             if (event.kind() == Kind.CRASH || event.kind() == Kind.PAUSE) {
-
                 halted.add(node);
+                hit.add(node);
+            } else if (event.kind() == Kind.DROP && LOSSES.contains(event.reason())) {
+                hit.add(node);
+                hit.add(event.peer().host());
             } else if (event.kind() == Kind.START || event.kind() == Kind.RESUME) {
                 halted.remove(node);
             }
@@ -81,7 +90,9 @@ final class Survivors {
         }
         Stream<Set<String>> teams = Stream.concat(
                 Stream.of(judged), failing.original().groups().stream().map(Survivors::namesIn));
-        return !isCut() && teams.allMatch(team -> keepsRunning(team.size() / 2 + 1, team, left));
+        return !isCut()
+                && teams.allMatch(team -> keepsRunning(team.size() / 2 + 1, team, left)
+                        && keepsRunning(1, Sets.difference(team, hit), left));
     }
 
     /** Algorithms that declare their limits are kept within them by {@link BrokenAssumptions}. */

@@ -89,11 +89,13 @@ class AnswerOfHuntIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-    s: {python: "s.py {n}", count: 2}          | crash: s1
-    s1: {python: s.py 1}, s2: {python: s.py 2} | crash: s1
-    s: {python: "s.py {n}", count: 2}          | cut: {from: s1, to: c}
+    s: {python: "s.py {n}", count: 2}          | crash: s1                               | 7001       | 7002
+    s1: {python: s.py 1}, s2: {python: s.py 2} | crash: s1                               | 7001       | 7002
+    s: {python: "s.py {n}", count: 2}          | cut: {from: s1, to: c}                  | 7001       | 7002
+    s: {python: "s.py {n}", count: 3}          | loss: {between: [[s2, s3], c], p: 100%} | 7003, 7002 | 7001
     """)
-    void keepsTheServerToWhichMendedClientsTurn(String servers, String fault) throws IOException {
+    void keepsTheServerToWhichMendedClientsTurn(String servers, String fault, String tried, int spare)
+            throws IOException {
         lab.write("s.py", """
     s = socket.socket(type=socket.SOCK_DGRAM)
     s.bind(('', 7000 + int(sys.argv[1])))
@@ -108,7 +110,7 @@ class AnswerOfHuntIT {
         try: print(s.recv(9).decode())
         except OSError: pass
     """;
-        lab.write("c.py", client.formatted("7001"));
+        lab.write("c.py", client.formatted(tried));
         lab.write("s.yaml", """
     stop: {at: 3s}
     nodes: {c: {python: c.py, count: 3}, %s}
@@ -119,7 +121,7 @@ class AnswerOfHuntIT {
         assertEquals(1, lab.dsim("hunt s.yaml --seeds 1 --no-variations").exitCode());
 
         assertEquals(1, lab.dsim("run hunt-s-1.yaml").exitCode());
-        lab.write("c.py", client.formatted("7001, 7002"));
+        lab.write("c.py", client.formatted(tried + ", " + spare));
         assertEquals(0, lab.dsim("run hunt-s-1.yaml").exitCode(), Files.readString(directory.resolve("hunt-s-1.yaml")));
     }
 
