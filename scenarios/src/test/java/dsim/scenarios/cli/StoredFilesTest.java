@@ -44,6 +44,7 @@ class StoredFilesTest {
     private static final String SEVENTH = "0.6.0";
     private static final String EIGHTH = "0.7.0";
     private static final String NINTH = "0.8.0";
+    private static final String TENTH = "0.9.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -54,7 +55,7 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH)) {
+        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -123,7 +124,24 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH})
+    @ValueSource(
+            strings = {
+                "three",
+                "three/events.jsonl",
+                "as-planned.rec",
+                "storm-beside-plan",
+                "new-keys",
+                "price-file",
+                "arbitrage-bellman-ford",
+                "bitcoin-lab",
+                "gcd-birthday-election"
+            })
+    void ofTheTenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", TENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -133,7 +151,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
