@@ -2,7 +2,7 @@ package dsim.document;
 
 /** A part of a report. */
 public sealed interface Section
-        permits Answer, Facts, Paragraphs, Listing, Table, Chart, Timeline, SpaceTime, RingDiagram, GraphDiagram {
+        permits Answer, Facts, Paragraphs, Listing, Table, Chart, Timeline, SpaceTime, RingDiagram, GraphDiagram, Hint {
 
     /**
      * The name of this section in JSON, unique within the report and stable across versions, such as {@code checks}. Empty:

@@ -2,10 +2,10 @@ package dsim.reports.print;
 
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.Hint;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
-import dsim.document.Value;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,25 +24,14 @@ final class Headline {
                 .findFirst();
     }
 
-    /**
-     * The verdict as people read it. A report of marks, which has the fact {@code studentGroups}, says "open" for "vacuous". A live run that
-     * {@code hasReceived} something says "no result" for "unreachable", unless it {@code hasResult} from before it lost its partner.
-     */
+    /** The verdict as people read it. */
     static String verdict(Document document) {
-        if (document.status() == Status.UNREACHABLE
-                && isTrue(document, "hasReceived")
-                && !isTrue(document, "hasResult")) {
-            return "no result";
+        for (Section section : document.sections()) {
+            if (section instanceof Hint.VerdictWord hint && hint.status() == document.status()) {
+                return hint.word();
+            }
         }
-        boolean hasMarks = facts(document).anyMatch(fact -> fact.key().equals("studentGroups"));
-        return hasMarks && document.status() == Status.VACUOUS
-                ? "open"
-                : document.status().toString();
-    }
-
-    private static boolean isTrue(Document document, String key) {
-        return facts(document)
-                .anyMatch(fact -> fact.key().equals(key) && fact.value().equals(Value.of(true)));
+        return document.status().toString();
     }
 
     private static Stream<Facts.Fact> facts(Document document) {

@@ -40,7 +40,8 @@ public final class JsonPrinter {
 
     /**
      * The document as maps, lists, strings, numbers and booleans; an empty {@link Optional} represents null. Each section is a
-     * member with its key as name.
+     * member with its key as name. A section never replaces the document's title, verdict or summary: a table with the key
+     * {@code verdict} becomes the member {@code verdictSection}.
      */
     public static ImmutableMap<String, Object> object(Document document) {
         Map<String, Object> object = new LinkedHashMap<>();
@@ -51,7 +52,9 @@ public final class JsonPrinter {
         if (!document.summary().isEmpty()) {
             object.put("summary", document.summary());
         }
-        document.sections().forEach(section -> put(object, section));
+        Map<String, Object> ofSections = new LinkedHashMap<>();
+        document.sections().forEach(section -> put(ofSections, section));
+        ofSections.forEach((key, value) -> object.put(object.containsKey(key) ? key + "Section" : key, value));
         ImmutableList<String> answer = Answer.in(document.sections()).sentences();
         if (!answer.isEmpty()) {
             object.putIfAbsent(

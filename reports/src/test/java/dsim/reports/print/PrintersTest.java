@@ -13,6 +13,7 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
@@ -25,6 +26,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -318,5 +320,28 @@ class PrintersTest {
                 List.of("body", "h2", "dl", "dt", "dd", "p", "table", "tr", "td", "figure", "div", "svg", "pre")) {
             assertEquals(html.split("<" + tag + "[ >]", -1).length, html.split("</" + tag + ">", -1).length, tag);
         }
+    }
+
+    @Test
+    void keepTheVerdictBesideATableWithItsKey() {
+        Table table = Table.titled("verdict", "Jury", Column.words("vote", "vote"))
+                .row("yes")
+                .build();
+
+        Map<String, Object> json = JsonPrinter.object(Document.of("Trial", Status.FAIL, "", List.of(table)));
+
+        assertEquals(
+                Map.of("title", "Trial", "verdict", "fail", "verdictSection", List.of(Map.of("vote", "yes"))), json);
+    }
+
+    @Test
+    void wordTheVerdictByAHintAndNotByAKey() {
+        Document report =
+                Document.of("Class", Status.VACUOUS, "why", List.of(Facts.of("", "", Facts.fact("studentGroups", 3))));
+        Document hinted = report.with(new Hint.VerdictWord(Status.VACUOUS, "open"));
+
+        assertTrue(TextPrinter.print(report.with(Hint.VerdictWord.NO_RESULT)).contains("VACUOUS"));
+        assertTrue(TextPrinter.print(hinted).contains("OPEN"));
+        assertEquals(JsonPrinter.object(report), JsonPrinter.object(hinted));
     }
 }

@@ -10,6 +10,7 @@ import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
@@ -40,6 +41,8 @@ import java.util.stream.Stream;
  */
 public record GradeReport(
         String scenario, ImmutableList<Seed> seeds, ImmutableList<Variation> leftOut, ImmutableList<Duty> duties) {
+
+    private static final Hint OPEN_IF_VACUOUS = new Hint.VerdictWord(Status.VACUOUS, "open");
 
     /**
      * Creates the reports.
@@ -93,6 +96,7 @@ public record GradeReport(
             sections.add(varied(marks));
         }
         sections.add(answer(marks, ofPoints));
+        sections.add(OPEN_IF_VACUOUS);
         return new Document(
                 "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
                 status(results, marks.size() < students),
@@ -313,8 +317,7 @@ public record GradeReport(
             sections.add(varied(List.of(mark)));
         }
         sections.addAll(failure);
-        // The printers recognize a report of marks by this fact, and then say "open" instead of "vacuous".
-        sections.add(Facts.of("", "", new Facts.Fact("studentGroups", "", groups(List.of(mark), Submission::groups))));
+        sections.add(OPEN_IF_VACUOUS);
         String why = why(mark);
         return Document.of(
                 mark.submission().student() + ": " + scenario,

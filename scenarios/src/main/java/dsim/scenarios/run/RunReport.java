@@ -20,6 +20,7 @@ import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.GraphDiagram;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.RingDiagram;
@@ -177,7 +178,7 @@ public final class RunReport {
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
         List<Section> story = FailureStory.in(result);
         List<Section> results = diagram.isPresent() && story.isEmpty() ? tablesOfAnswer() : List.of();
-        results.stream().filter(RunReport::isIntroduction).forEach(all::add);
+        results.stream().filter(this::isIntroduction).forEach(all::add);
         diagram.ifPresent(all::add);
         results.stream().filter(each -> !isIntroduction(each)).forEach(all::add);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
@@ -205,6 +206,9 @@ public final class RunReport {
                 answer = answer.showing(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(fewer)));
             }
         }
+        if (unreachable.isPresent() && hasReceived() && !hasEarlierResult()) {
+            all.add(Hint.VerdictWord.NO_RESULT);
+        }
         all.add(footer(), answer);
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
     }
@@ -224,15 +228,15 @@ public final class RunReport {
                 .toList();
     }
 
-    /** A comparison of before and after shows what the messages of the run are about, so it stands above the player. */
-    private static boolean isIntroduction(Section section) {
-        return section.key().equals("beforeAndAfter");
+    private boolean isIntroduction(Section section) {
+        return section instanceof Table table
+                && Iterables.contains(Iterables.concat(result.sections(), sections), new Hint.AbovePlayer(table));
     }
 
     /** The sections that a command has added are its result, unless they contain an answer. */
     private Answer answer() {
         if (unreachable.isPresent()) {
-            return hasResult() ? Answer.in(sections) : Answer.of();
+            return hasEarlierResult() ? Answer.in(sections) : Answer.of();
         }
         Answer ofCommand = Answer.in(sections);
         if (world != World.SIMULATED && !ofCommand.sentences().isEmpty()) {
@@ -245,11 +249,8 @@ public final class RunReport {
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
     }
 
-    /** Whether a live command states that it had a result before it lost its partner. */
-    private boolean hasResult() {
-        return sections.stream()
-                .anyMatch(section -> section instanceof Facts stated
-                        && stated.facts().stream().anyMatch(fact -> fact.key().equals("hasResult")));
+    private boolean hasEarlierResult() {
+        return sections.contains(new Hint.EarlierResult());
     }
 
     private static boolean isShown(Section section) {

@@ -2,6 +2,7 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import dsim.check.ClientRequest;
 import dsim.check.Verdict;
 import dsim.document.Section;
@@ -57,6 +58,15 @@ public record RunResult(
 
     /** This result with more sections before its own. */
     RunResult withFirst(ImmutableList<Section> first) {
+        return withSections(Iterables.concat(first, sections));
+    }
+
+    /** This result with a section after its own. */
+    RunResult withLast(Section last) {
+        return withSections(Iterables.concat(sections, ImmutableList.of(last)));
+    }
+
+    private RunResult withSections(Iterable<Section> all) {
         return new RunResult(
                 scenario,
                 outcome,
@@ -67,7 +77,7 @@ public record RunResult(
                 ledger,
                 metrics,
                 roles,
-                ImmutableList.<Section>builder().addAll(first).addAll(sections).build(),
+                ImmutableList.copyOf(all),
                 theory,
                 warnings,
                 thrown);

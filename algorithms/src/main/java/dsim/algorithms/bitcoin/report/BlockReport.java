@@ -36,6 +36,7 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -162,8 +163,9 @@ final class BlockReport {
     /** The answer and the details of the change, for the report of a scenario. */
     ImmutableList<Section> sectionsOfRun() {
         TamperedBlock it = TamperedBlock.of(options, block, context, share -> true);
+        Table change = beforeAndAfter(it, Optional.empty());
         return ImmutableList.<Section>builder()
-                .add(beforeAndAfter(it, Optional.empty()), reactions.brief(), BlockAnswer.transactions(block, true))
+                .add(change, new Hint.AbovePlayer(change), reactions.brief(), BlockAnswer.transactions(block, true))
                 .addAll(details(it))
                 .add(answerOfPeer(it))
                 .build();

@@ -14,6 +14,7 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Status;
@@ -103,7 +104,7 @@ final class LiveOverlay implements LiveObserver {
         long unlinked = degrees.values().stream().filter(degree -> degree == 0).count();
         Optional<PowerLawStudy> study = DegreeFit.study(tally, PowerLawStudy.Plan.discrete(samples, Seed.of(1)));
         Facts facts = new Facts("", "", facts(study, tally));
-        return new Document(
+        Document report = new Document(
                 "Degrees of a live gossip network",
                 status(study),
                 (unlinked == 0
@@ -117,6 +118,7 @@ final class LiveOverlay implements LiveObserver {
                         answer().showing(facts)),
                 Optional.of(peers()),
                 ImmutableList.of());
+        return lists > 0 ? report.with(Hint.VerdictWord.NO_RESULT) : report;
     }
 
     private Answer answer() {

@@ -1,0 +1,28 @@
+package dsim.document;
+
+/** Tells the code that assembles or prints a report how to present it. No format shows a hint. Internal: may change in any release. */
+public sealed interface Hint extends Section {
+
+    /** If the report has this status, people read another word for it. JSON keeps the name of the status. */
+    record VerdictWord(Status status, String word) implements Hint {
+
+        /** For a partner that has answered, but not with what the command needed. */
+        public static final VerdictWord NO_RESULT = new VerdictWord(Status.UNREACHABLE, "no result");
+    }
+
+    /** A table of the report explains what the messages of the run are about, so a page shows the table above the player. */
+    record AbovePlayer(Table table) implements Hint {}
+
+    /** A live command had a result before it lost its partner, so its answer is shown despite the failure. */
+    record EarlierResult() implements Hint {}
+
+    @Override
+    default String key() {
+        return "";
+    }
+
+    @Override
+    default String title() {
+        return "";
+    }
+}
