@@ -1,10 +1,13 @@
 package dsim.algorithms.clocks;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.TrueClocks.Reading;
+import dsim.check.Measurement;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Numbers;
@@ -12,29 +15,48 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 
-/** Says how far the clocks differ, and shows what became of each if they are few. */
+/** Says how far the clocks differ, names the clocks that were never corrected, and shows how the corrections were computed. */
 final class ClockAnswer implements ReportObserver {
 
     private static final int CLOCKS_MAX = 6;
-    private static final double NANOS = 1e9;
 
     private final TrueClocks clocks;
     private final Map<Address, Reading> first = new HashMap<>();
     private final Map<Address, Duration> firstCorrections = new HashMap<>();
+    private final ImmutableSet<Address> clients;
+    private final UncorrectedClocks uncorrected;
+    private final CristianWorking estimates = new CristianWorking();
+    private final BerkeleyWorking round = new BerkeleyWorking();
     private boolean hasMaster;
 
     /** Observes a run, whose events the clocks receive themselves. */
-    ClockAnswer(TrueClocks clocks) {
+    ClockAnswer(TrueClocks clocks, SharedAggregates run) {
         this.clocks = clocks;
+        this.clients = nodes(run, List.of(CristianClient.Config.class));
+        this.uncorrected = new UncorrectedClocks(
+                nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class)));
+    }
+
+    private static ImmutableSet<Address> nodes(SharedAggregates run, List<Class<? extends Record>> configs) {
+        return configs.stream()
+                .flatMap(config -> run.groups(config).stream())
+                .flatMap(group -> group.nodes().stream())
+                .collect(ImmutableSet.toImmutableSet());
     }
 
     @Override
     public void on(TraceEvent event) {
+        uncorrected.on(event);
+        round.on(event);
+        if (clients.contains(event.node())) {
+            estimates.on(event);
+        }
         if (event.subject() instanceof ClockRead read) {
             first.computeIfAbsent(event.node(), node -> TrueClocks.reading(event, read));
         } else if (event.subject() instanceof Corrected corrected) {
@@ -46,27 +68,74 @@ final class ClockAnswer implements ReportObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        OptionalDouble skew = clocks.skew().value();
-        if (skew.isEmpty()) {
+        if (clocks.latest().isEmpty()) {
             return ImmutableList.of();
         }
-        String difference = (firstCorrections.isEmpty()
-                        ? "No clock is corrected, and they"
-                        : "After their first corrections, the clocks")
-                + (skew.getAsDouble() == 0
-                        ? " agree."
-                        : " differ by up to " + Numbers.seconds(skew.getAsDouble() / 1e3) + ".");
-        if (clocks.latest().size() > CLOCKS_MAX) {
-            return ImmutableList.of(Answer.of(
-                    difference,
-                    "At the end, they are up to "
-                            + Numbers.seconds(clocks.offsets().value().orElseThrow() / 1e3) + " off the true time."));
+        Table errors = table();
+        Table working = round.hasRound() ? withErrors(round.columns(Address::host)) : withErrors(estimates.columns());
+        Answer answer = Answer.of(
+                uncorrected.inWords().map(clause -> clause + ".").orElse(""),
+                round.averageInWords(),
+                skewInWords(),
+                remark());
+        List<Section> sections = new ArrayList<>();
+        if (!working.rows().isEmpty()) {
+            sections.add(working);
+            answer = answer.showing(firstRows(working));
         }
-        Table table = table();
-        String aim = hasMaster && hasBounds()
+        if (errors.rows().size() <= CLOCKS_MAX) {
+            sections.add(errors);
+        }
+        sections.add(working.rows().size() + errors.rows().size() <= CLOCKS_MAX ? answer.showing(errors) : answer);
+        return ImmutableList.copyOf(sections);
+    }
+
+    /** The rows of a table of clocks that fit into a short answer. */
+    static Table firstRows(Table table) {
+        int count = table.rows().size();
+        return count <= CLOCKS_MAX
+                ? table
+                : new Table(
+                        "",
+                        "The first " + CLOCKS_MAX + " of " + Numbers.counted(count, "clock"),
+                        table.columns(),
+                        1,
+                        table.rows().subList(0, CLOCKS_MAX));
+    }
+
+    /** A master knows a slave by its connection, so only the host identifies a clock. */
+    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
+        Map<String, String> errors = new HashMap<>();
+        clocks.latest().forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
+        return working.numbers(
+                        "",
+                        "error at the end",
+                        row -> errors.getOrDefault(row.getKey().host(), "–"))
+                .build();
+    }
+
+    private String skewInWords() {
+        Measurement skew = clocks.skew();
+        if (skew.value().isEmpty()) {
+            return "";
+        }
+        String largest = span(skew.value().getAsDouble());
+        String atEnd = span(skew.parts().getOrDefault("end", 0.0));
+        if (firstCorrections.isEmpty() || !uncorrected.nodes().isEmpty()) {
+            return "At the end, the clocks are " + atEnd + " apart.";
+        }
+        return "After their first corrections, the clocks "
+                + (skew.value().getAsDouble() == 0 ? "agree" : "differ by up to " + largest)
+                + (atEnd.equals(largest) ? "." : ", and at the end by " + atEnd + ".");
+    }
+
+    private String remark() {
+        if (clocks.latest().size() > CLOCKS_MAX) {
+            return "At the end, they are up to " + span(clocks.offsets().value().orElseThrow()) + " off the true time.";
+        }
+        return hasMaster && hasBounds()
                 ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."
                 : "";
-        return ImmutableList.of(table, Answer.of(difference, aim).showing(table));
     }
 
     private boolean hasBounds() {
@@ -80,23 +149,26 @@ final class ClockAnswer implements ReportObserver {
                         "",
                         "at first",
                         clock -> Optional.ofNullable(first.get(clock.getKey()))
-                                .map(reading -> signed(reading.offsetNanos())))
+                                .map(reading -> ClockText.signed(reading.offsetNanos())))
                 .numbers(
                         "",
                         "first correction",
                         clock -> Optional.ofNullable(firstCorrections.get(clock.getKey()))
-                                .map(by -> signed(by.toNanos())))
-                .numbers("", "at the end", clock -> signed(clock.getValue().offsetNanos()))
+                                .map(by -> ClockText.signed(by.toNanos())))
+                .numbers(
+                        "",
+                        "at the end",
+                        clock -> ClockText.signed(clock.getValue().offsetNanos()))
                 .numbers(
                         "",
                         hasBounds() ? "claimed bound" : "",
                         clock -> Optional.of(clock.getValue())
                                 .filter(Reading::hasBound)
-                                .map(reading -> Numbers.seconds(reading.boundNanos() / NANOS)))
+                                .map(reading -> ClockText.span((long) reading.boundNanos())))
                 .build();
     }
 
-    private static String signed(long nanos) {
-        return (nanos > 0 ? "+" : "") + Numbers.seconds(nanos / NANOS);
+    private static String span(double millis) {
+        return ClockText.span(Math.round(millis * 1e6));
     }
 }

@@ -135,6 +135,7 @@ public final class Clocks implements AlgorithmProvider {
                 .transport(config -> config.format())
                 .client()
                 .with(Clocks::measured)
+                .with(Clocks::agreeing)
                 .narrator(ClockNarration.SENTENCES)
                 .live(
                         "berkeley",
@@ -159,7 +160,7 @@ public final class Clocks implements AlgorithmProvider {
                         MILLISECONDS,
                         "true offset of each clock at the end; the value is the largest, without its sign",
                         TrueClocks::offsets))
-                .reportOfAggregates("clock-answer", run -> new ClockAnswer(run.of(CLOCKS)))
+                .reportOfAggregates("clock-answer", run -> new ClockAnswer(run.of(CLOCKS), run))
                 .appearances(ClockAppearances::new)
                 .metric(CLOCKS.metric(
                         "clock.skew",
@@ -170,16 +171,31 @@ public final class Clocks implements AlgorithmProvider {
                 .report("clocks", run -> new ClockChart());
     }
 
+    private static <C extends Record, M, T> void agreeing(Algorithm.Builder<C, M, T> algorithm) {
+        algorithm.check(
+                "clocks-agree",
+                "all running clocks have been corrected, and differ by at most 1 s more than their claimed bounds."
+                        + " The check is vacuous with a single clock",
+                run -> new ClockAgreement(run.nodes()),
+                Trait.GIVES_WAY);
+    }
+
     private static <C extends Record, M, T> void estimated(
             Algorithm.Builder<C, M, T> algorithm, ToDoubleFunction<C> maxDrift) {
         algorithm
                 .revision(2, "a restarted node ignores answers to requests from before its crash")
                 .revision(3, "the error is that of the estimates that were used", "clock.error")
+                .revision(
+                        4,
+                        "times sent as text are judged too, and a clock that was never corrected does not pass",
+                        "within-bound",
+                        "clock.error")
+                .with(Clocks::agreeing)
                 .check(
                         "within-bound",
                         "no estimate of another clock has a larger error than its bound."
-                                + " The check is vacuous if no estimate was made",
-                        run -> new EstimateErrors(maxDrift.applyAsDouble(run.config())),
+                                + " The check is vacuous if no estimate was made, or if a running clock was never corrected",
+                        run -> new EstimateErrors(maxDrift.applyAsDouble(run.config()), run.nodes()),
                         Trait.INVARIANT)
                 .metric(CLOCKS.metric(
                         "clock.bound",

@@ -1,5 +1,6 @@
 package dsim.algorithms.clocks;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.BecameMaster;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +34,12 @@ public final class EstimateErrors implements Condition {
     private static final double MILLIS = 1e6;
 
     /** Answers that are still under way are among the latest. */
-    private static final int ANSWERS_MAX = 10_000;
+    private static final int ANSWERS_MAX = 20_000;
 
     private record Attempt(Estimated estimate, long errorNanos) {}
 
     private final double maxDrift;
+    private final UncorrectedClocks uncorrected;
     private final Map<String, Map<Instant, Long>> answeredAtNanos = new HashMap<>();
     private Optional<String> outside = Optional.empty();
     private Address node = TraceEvent.noNode();
@@ -56,16 +59,25 @@ public final class EstimateErrors implements Condition {
      * @param maxDriftPpm the largest drift that the clients allow for
      */
     public EstimateErrors(double maxDriftPpm) {
+        this(maxDriftPpm, ImmutableList.of());
+    }
+
+    /** Creates a condition that is vacuous while one of the given nodes runs with a clock that it has never corrected. */
+    EstimateErrors(double maxDriftPpm, List<Address> nodes) {
+        this.uncorrected = new UncorrectedClocks(nodes);
         this.maxDrift = maxDriftPpm / 1e6;
     }
 
     @Override
     public void on(TraceEvent event) {
+        uncorrected.on(event);
         if (event.subject() instanceof ClockRead read) {
             Map<Instant, Long> answers =
                     answeredAtNanos.computeIfAbsent(event.node().host(), first -> new LinkedHashMap<>());
             answers.put(read.clock(), event.timeNanos());
-            if (answers.size() > ANSWERS_MAX) {
+            // The lab's dialects send whole microseconds.
+            answers.putIfAbsent(read.clock().minusNanos(read.clock().getNano() % 1000), event.timeNanos());
+            while (answers.size() > ANSWERS_MAX) {
                 answers.remove(answers.keySet().iterator().next());
             }
         } else if (event.subject() instanceof Estimated estimated) {
@@ -132,7 +144,7 @@ public final class EstimateErrors implements Condition {
 
     @Override
     public Optional<Judged> judged() {
-        return Optional.of(new Judged(estimates, "estimate"));
+        return Optional.of(new Judged(estimates, "estimate", uncorrected.nodes()));
     }
 
     @Override
@@ -167,6 +179,6 @@ public final class EstimateErrors implements Condition {
 
     @Override
     public String advice() {
-        return "Run until a node has read the clock of another node";
+        return "Make sure that a node can read the clock of another node";
     }
 }

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports how far the slaves of {@code serve berkeley} were from the master's clock, at first and at the end. */
+/** Reports how far the slaves of {@code serve berkeley} were from the master's clock, and how the master has computed their corrections. */
 final class LiveMaster implements AdvisingObserver {
 
     private static final int SLAVES_MAX = 1000;
@@ -25,6 +25,7 @@ final class LiveMaster implements AdvisingObserver {
     private final Map<Address, Offsets> slaves = new LinkedHashMap<>();
     private Duration allCorrections = Duration.ZERO;
     private final CourseMaster.Config config;
+    private final BerkeleyWorking round = new BerkeleyWorking();
 
     LiveMaster(CourseMaster.Config config) {
         this.config = config;
@@ -40,6 +41,7 @@ final class LiveMaster implements AdvisingObserver {
 
     @Override
     public void on(TraceEvent event) {
+        round.on(event);
         if (event.subject() instanceof ClockObservation.Corrected corrected) {
             allCorrections = allCorrections.plus(corrected.by());
         } else if (event.subject() instanceof ClockObservation.OffsetSeen seen
@@ -70,10 +72,15 @@ final class LiveMaster implements AdvisingObserver {
                         Column.numbers("last", "last report", "s"),
                         slave -> LiveClock.seconds(slave.getValue().last()))
                 .build();
+        Table working = round.columns(Address::name).build();
+        Table shown = ClockAnswer.firstRows(round.hasRound() ? working : table);
         return ImmutableList.of(
                 table,
-                Answer.of("The master would set its own clock " + LiveClock.shift(allCorrections)
-                                + "; the machine's clock is unchanged.")
-                        .showing(table));
+                working,
+                Answer.of(
+                                round.averageInWords(),
+                                "The master would set its own clock " + LiveClock.shift(allCorrections)
+                                        + "; the machine's clock is unchanged.")
+                        .showing(shown));
     }
 }

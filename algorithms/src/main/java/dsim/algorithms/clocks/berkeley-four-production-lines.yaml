@@ -22,3 +22,4 @@ expect:
   - {finally: one-master}
   - {at: end, metric: clock.skew, max: 1ms, as-written: true}
   - {at: end, metric: clock.offset, min: 9999ms, max: 10001ms, as-written: true}
+  - {finally: clocks-agree}

@@ -44,12 +44,12 @@ class SabotageTest {
         bitcoin-peers-fail, chord-churn, chord-corrected-keeps-ring, clocks-exam-and-course: tenth
         clocks-four-production-lines, cristian-bug-late-answer, gcd-member-dead: tenth
         berkeley-four-production-lines, raft-bug-lost-vote, ring-bug-no-skip: tenth
-        arbitrage-bellman-ford, gcd-birthday-election: tenth
+        arbitrage-bellman-ford, cristian-lab, gcd-birthday-election: tenth
         # One node of the group is enough for what the checks state.
         arbitrage-four-step-loops, arbitrage-three-step-loops: one d
         berkeley-course-mistakes: one slave
         cristian-bug-late-answer: one c
-        gossip-churn, gossip-classroom, gossip-lab-dialects, gossip-loss-and-partition, gossip-ten-thousand: one seed
+        gossip-churn, gossip-classroom, gossip-lab, gossip-lab-dialects, gossip-loss-and-partition, gossip-ten-thousand: one seed
         gossip-lab-dialects: one handout, one degrees, one json
         torrent-free-riders: one free
         torrent-seed-leaves, torrent-server-against-peers: one peer
@@ -60,7 +60,7 @@ class SabotageTest {
         arbitrage-skewed-clocks: dead fast
         berkeley-three-clocks: dead second
         chord-corrected-keeps-ring, chord-original-loses-ring: dead anna, dead ben, dead david
-        clocks-exam-and-course: dead phone, dead laptop
+        clocks-exam-and-course, cristian-lab: dead phone, dead laptop
         clocks-four-production-lines: dead kmc, dead mit, dead tapmi, dead sols
         gossip-lab-dialects: dead handout, dead json
         # The scenario shows a failure, and the sabotage causes it too.
@@ -69,8 +69,8 @@ class SabotageTest {
         gcd-greetings: dead silent
         uppercase-datagram-lost: dead unlucky
         uppercase-server-down: dead udp
-        # One half has a majority, or the server, and goes on.
-        cristian-bug-late-answer, raft-bug-lost-vote, raft-bug-stale-read: halves
+        # One half has a majority, and goes on.
+        raft-bug-lost-vote, raft-bug-stale-read: halves
         """;
 
     static Stream<String> small() {

@@ -1,0 +1,77 @@
+package dsim.algorithms.clocks;
+
+import dsim.actor.Address;
+import dsim.algorithms.clocks.ClockObservation.Corrected;
+import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
+import dsim.document.Numbers;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Shows how the lab's master has computed one round: the first of the rounds in which the most slaves took part. */
+final class BerkeleyWorking implements TraceSink {
+
+    /** For each master, the differences that its slaves have reported since its last round. */
+    private final Map<Address, Map<Address, Duration>> reported = new HashMap<>();
+
+    private final Map<Address, Duration> differences = new LinkedHashMap<>();
+    private Duration average = Duration.ZERO;
+    private long atNanos;
+
+    @Override
+    public void on(TraceEvent event) {
+        Map<Address, Duration> round = reported.get(event.node());
+        if (event.subject() instanceof OffsetSeen seen) {
+            reported.computeIfAbsent(event.node(), master -> new TreeMap<>(TrueClocks.SCENARIO_ORDER))
+                    .put(seen.node(), seen.offset());
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            reported.remove(event.node());
+        } else if (round != null && event.kind() == TraceEvent.Kind.DISCONNECT) {
+            round.remove(event.peer());
+        } else if (round != null && event.subject() instanceof Corrected corrected) {
+            if (round.size() + 1 > differences.size()) {
+                differences.clear();
+                differences.put(event.node(), Duration.ZERO);
+                differences.putAll(round);
+                average = corrected.by();
+                atNanos = event.timeNanos();
+            }
+            round.clear();
+        }
+    }
+
+    boolean hasRound() {
+        return !differences.isEmpty();
+    }
+
+    /** A row for each clock of the round, the master's first. */
+    Table.Columns<Map.Entry<Address, Duration>> columns(Function<Address, String> name) {
+        return Table.of("round", "", differences.entrySet())
+                .words("clock", "clock", row -> name.apply(row.getKey()))
+                .numbers("difference", "", row -> LiveClock.seconds(row.getValue()))
+                .numbers("correction", "", row -> LiveClock.seconds(average.minus(row.getValue())))
+                .numbers(
+                        "",
+                        "difference to master",
+                        row -> ClockText.signed(row.getValue().toNanos()))
+                .numbers(
+                        "",
+                        "correction",
+                        row -> ClockText.signed(average.minus(row.getValue()).toNanos()));
+    }
+
+    /** Empty if there was no round. */
+    String averageInWords() {
+        return hasRound()
+                ? "In the round at " + Numbers.seconds(atNanos / 1e9) + ", the average of the " + differences.size()
+                        + " differences is " + ClockText.signed(average.toNanos())
+                        + ". Each correction is this average minus the clock's difference."
+                : "";
+    }
+}

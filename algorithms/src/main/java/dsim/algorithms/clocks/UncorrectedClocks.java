@@ -1,0 +1,68 @@
+package dsim.algorithms.clocks;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithms.clocks.ClockObservation.Corrected;
+import dsim.algorithms.clocks.ClockObservation.MasterDisconnected;
+import dsim.algorithms.clocks.ClockObservation.NoEstimate;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Tracks the running nodes that should correct their clocks, but have never done so. */
+final class UncorrectedClocks implements TraceSink {
+    private static final int NAMES_MAX = 4;
+
+    private final Set<Address> neverCorrected;
+
+    /** For each running node that is still waiting, the reason as a clause. */
+    private final Map<Address, String> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+
+    UncorrectedClocks(Collection<Address> nodes) {
+        this.neverCorrected = new HashSet<>(nodes);
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        Address node = event.node();
+        if (!neverCorrected.contains(node)) {
+            return;
+        }
+        if (event.kind() == TraceEvent.Kind.START) {
+            waiting.put(node, "no exchange with another clock was completed");
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            waiting.remove(node);
+        } else if (event.subject() instanceof Corrected) {
+            neverCorrected.remove(node);
+            waiting.remove(node);
+        } else if (event.subject() instanceof NoEstimate none) {
+            waiting.put(node, "no usable answer came from " + none.server().name());
+        } else if (event.subject() instanceof MasterDisconnected lost) {
+            waiting.put(node, "the connection to " + lost.master().name() + " failed, and a slave connects only once");
+        }
+    }
+
+    ImmutableList<Address> nodes() {
+        return ImmutableList.copyOf(waiting.keySet());
+    }
+
+    /** Names the clocks in a clause, with the reason of the first clock. Empty if all running clocks have been corrected. */
+    Optional<String> inWords() {
+        List<String> names = waiting.keySet().stream().map(Address::host).toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        int head = Math.min(names.size() - 1, NAMES_MAX);
+        String last = head == names.size() - 1 ? names.get(head) : Numbers.counted(names.size() - head, "other");
+        String subject = head == 0 ? last + " is" : String.join(", ", names.subList(0, head)) + " and " + last + " are";
+        return Optional.of(subject + " never corrected, because "
+                + waiting.values().iterator().next());
+    }
+}
