@@ -135,6 +135,11 @@ public final class ElectionHistory implements TraceSink {
     }
 
     @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        occasions.onPartsOfFault(parts);
+    }
+
+    @Override
     public void onEndOfRun(long endNanos) {
         last().ifPresent(election -> election.untilNanos = endNanos);
     }
@@ -145,6 +150,8 @@ public final class ElectionHistory implements TraceSink {
 
     private void onFault(TraceEvent event) {
         if (members.containsKey(event.node())) {
+            last().filter(election -> election.isFalseAlarmAbout(event.node()))
+                    .ifPresent(election -> occasions.failureOf(event.node()).ifPresent(election::addOccasion));
             hasGroupChanged = true;
             paused.remove(event.node());
             if (event.kind() == Kind.PAUSE) {

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import dsim.actor.Address;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -64,6 +65,11 @@ final class ElectionTable implements ReportObserver {
         hasPrograms |= event.kind() == TraceEvent.Kind.SEND
                 && event.subject() instanceof Payload message
                 && verbs.kindOf(event, message).isPresent();
+    }
+
+    @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        history.onPartsOfFault(parts);
     }
 
     @Override

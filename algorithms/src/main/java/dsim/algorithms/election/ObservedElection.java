@@ -59,8 +59,8 @@ public final class ObservedElection {
     /** In a false alarm, whether the leader has given up its role to take part. */
     boolean hasLeaderSteppedDown;
 
-    /** Why it began. */
-    final Occasion occasion;
+    /** Why it began. If a false alarm comes true before all nodes agree, the failure of the leader takes its place. */
+    Occasion occasion;
 
     /** A crash or a restart that made a further node start before all had agreed. */
     private Optional<Occasion> laterOccasion = Optional.empty();
@@ -73,7 +73,9 @@ public final class ObservedElection {
     }
 
     void addOccasion(Occasion later) {
-        if (laterOccasion.isEmpty()
+        if (occasion.kind() == Occasion.Kind.FALSE_ALARM && later.isFailure()) {
+            occasion = later;
+        } else if (laterOccasion.isEmpty()
                 && later.kind() != occasion.kind()
                 && (later.kind() == Occasion.Kind.CRASH || later.kind() == Occasion.Kind.RESTART)) {
             laterOccasion = Optional.of(later);
@@ -84,6 +86,11 @@ public final class ObservedElection {
     String phrase() {
         return occasion.phrase()
                 + laterOccasion.map(later -> " and " + later.phrase()).orElse("");
+    }
+
+    /** Whether the nodes are still electing because they have wrongly given up this leader. */
+    boolean isFalseAlarmAbout(Address node) {
+        return leader.isEmpty() && occasion.equals(new Occasion(Occasion.Kind.FALSE_ALARM, node.host()));
     }
 
     boolean isUnderWay() {

@@ -43,4 +43,9 @@ record Occasion(Kind kind, String node) {
     String phrase() {
         return kind.phrase.replace("NODE", node);
     }
+
+    /** Whether the node has really become unavailable. */
+    boolean isFailure() {
+        return kind == Kind.CRASH || kind == Kind.WITHDRAWAL || kind == Kind.PAUSE || kind == Kind.PARTITION;
+    }
 }

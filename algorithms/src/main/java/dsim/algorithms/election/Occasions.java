@@ -1,5 +1,6 @@
 package dsim.algorithms.election;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
@@ -9,6 +10,7 @@ import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.algorithms.election.Occasion.Kind;
 import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Follows the members of a run, to tell why one of them starts an election. */
-final class Occasions {
+final class Occasions implements TraceSink {
 
     private final Map<ProcessId, Address> nodes = new HashMap<>();
     private final Set<Address> members = new HashSet<>();
@@ -29,6 +31,7 @@ final class Occasions {
     private final Map<Address, Occasion> unsettled = new HashMap<>();
 
     private final Set<Address> paused = new HashSet<>();
+    private final Partitions partitions = new Partitions();
 
     /** The nodes that a partition has separated from their leader, and that have not heard from a leader since. */
     private final Set<Address> cutOff = new HashSet<>();
@@ -36,7 +39,13 @@ final class Occasions {
     /** The last return of a node since an election last began. */
     private Optional<Occasion> lastReturn = Optional.empty();
 
-    void on(TraceEvent event) {
+    @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        partitions.onPartsOfFault(parts);
+    }
+
+    @Override
+    public void on(TraceEvent event) {
         Address node = event.node();
         switch (event.kind()) {
             case CRASH -> {
@@ -47,6 +56,12 @@ final class Occasions {
             case RESUME -> {
                 paused.remove(node);
                 lastReturn = Optional.of(occasion(Kind.RESUMPTION, node));
+            }
+            case FAULT, FAULT_END -> partitions.on(event);
+            case SEND -> {
+                if (partitions.separate(node, event.peer())) {
+                    onCut(node, event.peer());
+                }
             }
             case DROP -> {
                 if (event.reason().equals(DropReason.CUT.toString())) {
@@ -118,10 +133,17 @@ final class Occasions {
             return unsettled.get(leader);
         } else if (paused.contains(leader)) {
             return occasion(Kind.PAUSE, leader);
-        } else if (missesLeader && cutOff.contains(node)) {
+        } else if (missesLeader && (cutOff.contains(node) || partitions.separate(node, leader))) {
             return occasion(Kind.PARTITION, leader);
         }
         return isForStranger ? occasion(Kind.OTHER_PROGRAM, node) : returned.orElse(occasion(Kind.FALSE_ALARM, leader));
+    }
+
+    /** The crash, withdrawal or pause that keeps a node from leading, if there is one. */
+    Optional<Occasion> failureOf(Address node) {
+        return paused.contains(node)
+                ? Optional.of(occasion(Kind.PAUSE, node))
+                : Optional.ofNullable(unsettled.get(node)).filter(Occasion::isFailure);
     }
 
     private static Occasion occasion(Kind kind, Address node) {

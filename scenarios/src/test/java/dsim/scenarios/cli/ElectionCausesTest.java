@@ -1,11 +1,14 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,5 +40,47 @@ class ElectionCausesTest {
                 .readTree(Shell.in(directory).run("run", "s.yaml", "--json").out());
 
         assertEquals(causes, String.join(", ", run.get("elections").findValuesAsString("cause")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {at: 5s, partition: {blocks: [[p1, p2, p3], [p4]]}} | partition
+        {at: 5s, cut: {from: p4, to: p1}}                   | partition
+        {at: 5s, slow: {from: p4, to: p1, by: 3s}}          | false alarm
+        {at: 2s, for: 1ms, cut: {from: p4, to: p1}}, {at: 5s, slow: {from: p4, to: p1, by: 3s}} | false alarm
+        {at: 2s, cut: {from: p2, to: p3}}, {at: 5s, slow: {from: p4, to: p1, by: 3s}}           | false alarm
+        """)
+    void namesTheSameCauseOverBothTransports(String faults, String cause) throws IOException {
+        for (String transport : List.of("datagram", "stream")) {
+            Files.writeString(
+                    directory.resolve("s.yaml"),
+                    "stop: {at: 12s}\nnodes: {p: {run: bully, count: 4, params: {transport: " + transport
+                            + "}}}\nfaults: [" + faults + "]");
+
+            assertEquals(cause, elections("s.yaml").get(1).get("cause").asString(), transport);
+        }
+    }
+
+    @Test
+    void neverCallsTheReplacementOfACrashedLeaderAFalseAlarm() {
+        for (int student = 4100950; student < 4100970; student++) {
+            JsonNode elections = elections(
+                    "bully-leader-crash --set network.loss=10% --set faults[0].crash=p7 --seed su:" + student);
+
+            JsonNode replacement = elections
+                    .valueStream()
+                    .filter(election -> !election.get("leader").toString().contains("p7"))
+                    .findFirst()
+                    .orElseThrow();
+            assertNotEquals("false alarm", replacement.get("cause").asString(), "su:" + student);
+        }
+    }
+
+    private JsonNode elections(String arguments) {
+        return new ObjectMapper()
+                .readTree(Shell.in(directory)
+                        .run(("run --json " + arguments).split(" ", -1))
+                        .out())
+                .get("elections");
     }
 }
