@@ -93,6 +93,15 @@ public interface Condition extends TraceSink {
         return new CoveringCondition(this, ImmutableSet.copyOf(nodes), entry);
     }
 
+    /**
+     * A count that grows as the nodes come closer to making the condition true, such as the pieces of a file that have arrived. If a run
+     * reaches its time limit, its report advises more time only if this count was still growing. The default is the number of
+     * {@linkplain #judged examined} cases.
+     */
+    default long progress() {
+        return judged().map(Judged::count).orElse(0L);
+    }
+
     /** This condition in an {@link Eventually}. A condition on past events, unlike one on a state, forgets them at a trigger. */
     default Condition after(Trigger trigger) {
         return this;

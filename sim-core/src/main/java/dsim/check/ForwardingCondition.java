@@ -74,6 +74,11 @@ abstract class ForwardingCondition implements Condition {
     }
 
     @Override
+    public long progress() {
+        return condition.progress();
+    }
+
+    @Override
     public String advice() {
         return condition.advice();
     }

@@ -106,11 +106,11 @@ public final class Numbers {
         return value > 0 ? "∞" : "-∞";
     }
 
-    /** A time with up to four digits, such as {@code 20 ms} or {@code 1.5 s}. A non-breaking space precedes the unit. */
+    /** A time with up to four digits, or else in whole seconds, such as {@code 20 ms} or {@code 1.5 s}. A non-breaking space precedes the unit. */
     public static String seconds(double seconds) {
         return seconds != 0 && Math.abs(seconds) < 1
                 ? significant(seconds * 1000, 4) + "\u00a0ms"
-                : significant(seconds, 4) + "\u00a0s";
+                : (Math.abs(seconds) < 1000 ? significant(seconds, 4) : fixed(seconds, 0)) + "\u00a0s";
     }
 
     /** A share with three digits, such as {@code 64.5 %}. It gets more digits rather than being rounded to 100 %. */

@@ -53,7 +53,7 @@ final class ClockChecks {
                                         + " stayed within the claimed distance from the server")
                 .involving(() -> references)
                 .judging("clock", claiming::size)
-                .advising("Run until a client has corrected its clock")
+                .advising("Make sure that a client can correct its clock")
                 .covering(
                         clients,
                         observation -> observation instanceof ClockRead read

@@ -75,8 +75,7 @@ public final class EstimateErrors implements Condition {
             Map<Instant, Long> answers =
                     answeredAtNanos.computeIfAbsent(event.node().host(), first -> new LinkedHashMap<>());
             answers.put(read.clock(), event.timeNanos());
-            // The lab's dialects send whole microseconds.
-            answers.putIfAbsent(read.clock().minusNanos(read.clock().getNano() % 1000), event.timeNanos());
+            answers.putIfAbsent(PythonTime.asSent(read.clock()), event.timeNanos());
             while (answers.size() > ANSWERS_MAX) {
                 answers.remove(answers.keySet().iterator().next());
             }

@@ -36,6 +36,11 @@ final class PythonTime {
 
     private PythonTime() {}
 
+    /** The time that a receiver reads: both formats have whole microseconds. */
+    static Instant asSent(Instant time) {
+        return Instant.ofEpochSecond(time.getEpochSecond(), time.getNano() / NANOS_PER_MICRO * NANOS_PER_MICRO);
+    }
+
     /** {@code str(datetime)}: 26 characters, or 19 if the microseconds are 0. */
     static String text(Instant time, ZoneId zone) {
         LocalDateTime local = LocalDateTime.ofInstant(time, zone).truncatedTo(ChronoUnit.MICROS);

@@ -157,9 +157,14 @@ public record Scenario(
 
     /** This scenario with an earlier end. Later faults and client requests are omitted. */
     public Scenario until(Duration end) {
+        boolean isCut = stop.isCut()
+                || Stream.concat(
+                                faults.entries().stream().map(FaultSchedule.Entry::at),
+                                workload.stream().map(PlannedAction::at))
+                        .anyMatch(at -> at.compareTo(end) > 0);
         return with(
                 seed,
-                new Stop(Optional.of(end), stop.maxEvents()),
+                new Stop(Optional.of(end), stop.maxEvents(), Optional.empty(), isCut),
                 new FaultSchedule(faults.entries().stream()
                         .filter(fault -> fault.at().compareTo(end) <= 0)
                         .collect(ImmutableList.toImmutableList())),

@@ -9,8 +9,14 @@ import java.util.Optional;
  * @param at the virtual time of the end; empty: when no events are pending
  * @param maxEvents the event limit, at least 1; a run that reaches it has failed
  * @param latest if present, a run whose task is not done at {@code at} goes on, but at most until this time
+ * @param isCut whether the run ends before some of the faults or requests that its scenario had planned
  */
-public record Stop(Optional<Duration> at, long maxEvents, Optional<Duration> latest) {
+public record Stop(Optional<Duration> at, long maxEvents, Optional<Duration> latest, boolean isCut) {
+
+    /** The conditions of a run that follows its whole plan. */
+    public Stop(Optional<Duration> at, long maxEvents, Optional<Duration> latest) {
+        this(at, maxEvents, latest, false);
+    }
 
     /** The conditions of a run that never goes on after {@code at}. */
     public Stop(Optional<Duration> at, long maxEvents) {

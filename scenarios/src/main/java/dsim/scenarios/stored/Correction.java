@@ -77,7 +77,8 @@ public record Correction(String owner, Revision revision) {
             QUIET_CALM,
             LAGGING_FOLLOWERS,
             MOVED_DEADLINES,
-            AMBIGUOUS_LEADER);
+            AMBIGUOUS_LEADER,
+            new Revision(15, "if nothing more can happen, an open deadline is missed", ImmutableSet.of("eventually")));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

@@ -15,6 +15,8 @@ import java.util.Optional;
 /** The conditions that a scenario can expect of a gossip network. */
 final class GossipChecks {
 
+    private static final String SEND_A_MESSAGE = "Make sure that a message can reach another peer";
+
     private GossipChecks() {}
 
     /** No peer accepts the same message as new twice in one incarnation, nor its own. */
@@ -33,36 +35,74 @@ final class GossipChecks {
                                                 + ", and no peer the same one twice"),
                         deliveries -> deliveries.duplicate().map(Duplicate::peer))
                 .judging("delivery", observed::count)
-                .advising("Run until a message has reached another peer");
+                .advising(SEND_A_MESSAGE);
     }
 
     /** Every message has reached its audience, and there is at least one. */
-    static Condition everyoneHeard() {
-        Deliveries observed = new Deliveries();
-        return Condition.of(
-                        observed,
-                        deliveries -> !deliveries.messages().isEmpty() && deliveries.missing() == 0,
-                        deliveries -> deliveries.messages().isEmpty()
-                                ? "no peer has originated a message"
-                                : deliveries.messages().stream()
-                                        .filter(each -> each.reached < each.audience)
-                                        .findFirst()
-                                        .map(each -> "the message " + each.id + " has reached " + each.reached + " of "
-                                                + each.audience + " peers"
-                                                + deliveries
-                                                        .waitingFor(each)
-                                                        .map(peer -> ", but not " + peer.host())
-                                                        .orElse(""))
-                                        .orElseGet(() -> Numbers.counted(
-                                                        deliveries.messages().size(), "message")
-                                                + " reached every peer that had joined"))
-                .quoting(() -> observed.messages().stream()
-                        .filter(each -> each.reached < each.audience)
-                        .limit(1)
-                        .map(each -> each.origination)
-                        .toList())
-                .judging("delivery", observed::count)
-                .advising("Run until a message has reached another peer");
+    static final class EveryoneHeard implements Condition {
+        private final Deliveries deliveries = new Deliveries();
+
+        @Override
+        public void on(TraceEvent event) {
+            deliveries.on(event);
+        }
+
+        @Override
+        public boolean holds() {
+            return !deliveries.messages().isEmpty() && deliveries.missing() == 0;
+        }
+
+        private Optional<Deliveries.Message> firstIncomplete() {
+            return deliveries.messages().stream()
+                    .filter(each -> each.reached < each.audience)
+                    .findFirst();
+        }
+
+        @Override
+        public String explanation() {
+            if (deliveries.messages().isEmpty()) {
+                return "no peer has originated a message";
+            }
+            return firstIncomplete()
+                    .map(each -> "the message " + each.id + " has reached " + each.reached + " of " + each.audience
+                            + " peers"
+                            + deliveries
+                                    .waitingFor(each)
+                                    .map(peer -> ", but not " + peer.host())
+                                    .orElse(""))
+                    .orElseGet(() -> Numbers.counted(deliveries.messages().size(), "message")
+                            + " reached every peer that had joined");
+        }
+
+        @Override
+        public ImmutableList<TraceEvent> facts() {
+            return firstIncomplete()
+                    .map(each -> ImmutableList.of(each.origination))
+                    .orElse(ImmutableList.of());
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(deliveries.count(), "delivery"));
+        }
+
+        /** Peers never repeat a message. So once a later message has overtaken a missing one, further deliveries do not help. */
+        @Override
+        public long progress() {
+            boolean isLost = deliveries.messages().stream()
+                    .dropWhile(each -> each.reached == each.audience)
+                    .anyMatch(each -> each.reached == each.audience);
+            return isLost
+                    ? 0
+                    : deliveries.messages().stream()
+                            .takeWhile(each -> each.reached == each.audience)
+                            .count();
+        }
+
+        @Override
+        public String advice() {
+            return SEND_A_MESSAGE;
+        }
     }
 
     static Condition noFalseDeaths() {
@@ -80,7 +120,7 @@ final class GossipChecks {
                         .map(each -> each.victim().address())
                         .toList())
                 .judging("peer", observed::linked)
-                .advising("Run until two peers have become neighbours");
+                .advising("Make sure that two peers can become neighbours");
     }
 
     /**

@@ -38,7 +38,7 @@ public final class GossipMetrics {
                         "everyone-heard",
                         "every message has reached all peers that had joined and are still up."
                                 + " The check is vacuous if no message was delivered, or if a running peer has not joined",
-                        run -> GossipChecks.everyoneHeard().covering(run.nodes(), Joined.class::isInstance))
+                        run -> new GossipChecks.EveryoneHeard().covering(run.nodes(), Joined.class::isInstance))
                 .check(
                         "dead-reported",
                         "every peer that is down was removed from the list of a seed."

@@ -5,14 +5,10 @@ import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.torrent.protocol.Torrent;
-import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
-import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.server.FileTransfer;
 import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.check.Condition;
 import dsim.network.Bandwidth;
-import java.util.LinkedHashSet;
-import java.util.Set;
 
 /**
  * The distribution of a file to many nodes, with what limits it: sizes and bandwidths.
@@ -133,22 +129,9 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
 
     /** Whether every node that needs the file has received it. */
     public Condition isComplete() {
-        Set<Address> waiting = new LinkedHashSet<>();
-        parties.stream().filter(party -> !party.hasFile()).forEach(party -> waiting.addAll(party.nodes()));
-        int nodes = waiting.size();
-        return Condition.of(
-                        event -> {
-                            if (event.subject() instanceof Completed
-                                    || (event.subject() instanceof Joined joined && joined.missing() == 0)) {
-                                waiting.remove(event.node());
-                            }
-                        },
-                        any -> waiting.isEmpty(),
-                        any -> nodes - waiting.size() + " of " + nodes + " nodes have the file"
-                                + (waiting.isEmpty()
-                                        ? ""
-                                        : ", but " + waiting.iterator().next().host() + " does not"))
-                .judging("node", () -> nodes)
-                .advising("Add a node that needs the file");
+        return new Completion(parties.stream()
+                .filter(party -> !party.hasFile())
+                .flatMap(party -> party.nodes().stream())
+                .toList());
     }
 }

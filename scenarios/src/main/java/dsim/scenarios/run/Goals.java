@@ -1,0 +1,37 @@
+package dsim.scenarios.run;
+
+import dsim.check.Condition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The conditions of a run's {@code eventually} and {@code finally} checks, which decide whether the run needs more time. */
+final class Goals {
+    private final List<Condition> conditions = new ArrayList<>();
+    private final List<Long> notedProgress = new ArrayList<>();
+
+    Condition add(Condition condition) {
+        conditions.add(condition);
+        return condition;
+    }
+
+    boolean areReached() {
+        return conditions.stream().allMatch(Condition::holds);
+    }
+
+    /** Notes how far the nodes have come. Only the first call counts. */
+    void noteProgress() {
+        if (notedProgress.isEmpty()) {
+            conditions.forEach(goal -> notedProgress.add(goal.progress()));
+        }
+    }
+
+    /** Whether some goals are open, and the nodes have come closer to each open goal since their progress was noted. */
+    boolean areComingCloser() {
+        return !notedProgress.isEmpty()
+                && !areReached()
+                && IntStream.range(0, conditions.size())
+                        .allMatch(i ->
+                                conditions.get(i).holds() || conditions.get(i).progress() > notedProgress.get(i));
+    }
+}
