@@ -13,6 +13,7 @@ import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.HostClassPath;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunOutcome;
 import dsim.scenarios.trial.RunSummary;
@@ -49,17 +50,18 @@ final class SeedFailures {
         this.scenario = scenario;
     }
 
-    private record First(Seed seed, Throwable thrown) {}
+    private record First(Seed seed, Throwable thrown, boolean isOfPlan) {}
 
-    void add(Seed seed, Throwable thrown) {
+    void add(Seed seed, Throwable thrown, boolean isOfPlan) {
         failed++;
         if (first == null) {
-            first = new First(seed, thrown);
+            first = new First(seed, thrown, isOfPlan);
         }
     }
 
-    void passed(RunResult result) {
-        RunSummary run = RunSummary.of(result, scenario.orElseThrow().scenario());
+    void passed(Judgement judgement) {
+        RunResult result = judgement.result();
+        RunSummary run = RunSummary.of(judgement);
         withoutFailure.add(run);
         if ((run.countsAs() == RunOutcome.VACUOUS || run.faults().isStalled()) && firstVacuous.isEmpty()) {
             firstVacuous = "\nseed " + result.scenario().seed() + ": " + TestScenario.lack(result);
@@ -82,7 +84,8 @@ final class SeedFailures {
                     failed + " of " + Numbers.counted(seeds, "seed") + " failed, first: seed " + failure.seed()
                             + "\n" + failure.thrown().getMessage()
                             + "\nreplay: " + replay(failure.seed())
-                            + scenario.map(each -> writeFiles(each, failure)).orElse(""),
+                            + scenario.map(each -> writeFiles(failure.isOfPlan() ? each.planAlone() : each, failure))
+                                    .orElse(""),
                     failure.thrown());
         }
         scenario.map(TestScenario::scenario).ifPresent(this::requireEvidence);
@@ -100,13 +103,6 @@ final class SeedFailures {
         } else if (outcomes.passed() < withoutFailure.size()) {
             publish("evidence", count);
         }
-    }
-
-    /** Throws an {@link AssertionError} unless the plan meets its deadlines without the random faults. */
-    void requirePlan(Seed seed) {
-        scenario.flatMap(tested -> tested.runPlan(seed)).ifPresent(objection -> {
-            throw new AssertionError(objection.sentence() + "\nreplay: " + replay(seed));
-        });
     }
 
     void reportUntested() {

@@ -1,9 +1,11 @@
 package dsim.junit;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.cli.console.Invocation;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trial.Judgement;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
@@ -107,25 +109,30 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
             call.getExecutable().setAccessible(true);
             SeedFailures failures = new SeedFailures(context, seeds.size(), scenario);
             for (Seed seed : seeds) {
-                Optional<RunResult> result = scenario.map(each -> each.run(seed));
-                if (Thread.interrupted()) {
+                Optional<Judgement> judgement = scenario.flatMap(each -> each.judge(seed));
+                if (Thread.interrupted() || scenario.isPresent() && judgement.isEmpty()) {
                     throw new InterruptedException("interrupted at seed " + seed);
                 }
                 try {
-                    result.ifPresent(each -> scenario.orElseThrow().requirePassed(each));
-                    invoke(call, seed, result);
-                    result.ifPresent(failures::passed);
+                    judgement.ifPresent(each -> scenario.orElseThrow().requirePassed(each));
+                    invoke(call, seed, judgement.map(Judgement::result));
+                    judgement.ifPresent(failures::passed);
                 } catch (InterruptedException | OutOfMemoryError e) {
                     throw e;
                 } catch (TestAbortedException e) {
                     failures.skipped(e);
                 } catch (Throwable e) { // JUnit reports whatever a test throws
-                    failures.add(seed, e);
+                    failures.add(
+                            seed,
+                            e,
+                            judgement
+                                    .flatMap(Judgement::worsePlan)
+                                    .filter(plan -> plan.outcome() == Status.FAIL)
+                                    .isPresent());
                 }
             }
             failures.reportUntested();
             failures.throwIfAny();
-            failures.requirePlan(seeds.get(0));
         }
 
         private static void invoke(ReflectiveInvocationContext<Method> call, Seed seed, Optional<RunResult> result)

@@ -16,6 +16,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.trace.TraceSink;
@@ -35,12 +36,7 @@ import java.util.stream.Collectors;
  * @param varies whether its programs vary as in a hunt
  */
 record TestScenario(
-        Scenario scenario,
-        String definition,
-        ScenarioDraft draft,
-        boolean varies,
-        Optional<PlanAlone> plan,
-        Untested untested) {
+        Scenario scenario, String definition, ScenarioDraft draft, boolean varies, PlanAlone plan, Untested untested) {
 
     /**
      * Reads a scenario.
@@ -80,15 +76,17 @@ record TestScenario(
                 PlanAlone.untestedIn(reading));
     }
 
-    /** Runs it, until the thread is interrupted at most. */
-    RunResult run(Seed seed) {
+    /** Judges a seed. The result is empty if the thread is interrupted. */
+    Optional<Judgement> judge(Seed seed) {
         TraceSink interruption = event -> stopIfInterrupted();
-        return ScenarioRun.of(withSeed(seed, interruption), plannedFaults(), interruption);
+        RunResult drawn = ScenarioRun.of(withSeed(seed, interruption), plannedFaults(), interruption);
+        return Judgement.of(scenario.withSeed(seed), drawn, plan, alone -> ScenarioRun.evaluate(alone, interruption));
     }
 
-    /** Runs the plan without the random faults, if they move its deadlines. */
-    Optional<PlanAlone.Objection> runPlan(Seed seed) {
-        return plan.flatMap(alone -> alone.run(seed, Optional.empty(), event -> stopIfInterrupted()));
+    /** This scenario without its random faults. */
+    TestScenario planAlone() {
+        ScenarioDraft alone = plan.in(draft);
+        return new TestScenario(plan.in(scenario), alone.text(), alone, varies, PlanAlone.NONE, untested);
     }
 
     private static void stopIfInterrupted() {
@@ -124,7 +122,8 @@ record TestScenario(
     }
 
     /** Throws an {@link AssertionError} if a check has failed, or a run without random faults is vacuous. */
-    void requirePassed(RunResult result) {
+    void requirePassed(Judgement judgement) {
+        RunResult result = judgement.result();
         if (result.outcome() == Status.FAIL) {
             throw new AssertionError(
                     result.verdicts().stream()
@@ -132,7 +131,7 @@ record TestScenario(
                             .map(verdict -> verdict.name() + " failed at " + RunReport.time(verdict.atNanos()) + ": "
                                     + RunReport.explanation(verdict))
                             .collect(Collectors.joining("\n")),
-                    result.thrown().orElse(null));
+                    judgement.decisive().thrown().orElse(null));
         } else if (result.outcome() == Status.VACUOUS && scenario.chaos().isEmpty()) {
             throw new AssertionError("vacuous: " + lack(result));
         }

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ public final class Eventually implements Expectation {
 
     private BiPredicate<Long, Long> isDisturbed = (trigger, deadline) -> false;
     private BiPredicate<Long, Long> staysDisturbed = (trigger, end) -> false;
+    private UnaryOperator<Judged.Doubt> review = doubt -> doubt;
 
     /** The beginning of the oldest disturbed deadline that has expired, and that the condition has not met since. */
     private OptionalLong overdue = OptionalLong.empty();
@@ -142,6 +144,14 @@ public final class Eventually implements Expectation {
             pending.clear();
             triggers = 0;
         }
+    }
+
+    /**
+     * Lets the caller of {@link #moveDeadlines}, who knows the faults, correct the doubt that an unjudged miss leaves at the end of the
+     * run. If the review turns a late recovery into {@link Judged.Doubt#NONE}, the other deadlines decide.
+     */
+    public void reviewDoubts(UnaryOperator<Judged.Doubt> review) {
+        this.review = review;
     }
 
     /** Begins the calm after all events of its first instant. */
@@ -329,7 +339,11 @@ public final class Eventually implements Expectation {
         }
         if (missed == null && overdue.isPresent()) {
             if (staysDisturbed.test(triggerOf(overdue.getAsLong()), endNanos)) {
-                return unjudged("missed deadline", endNanos, "at the end, " + condition.explanation());
+                return unjudged(
+                        "missed deadline",
+                        review.apply(Judged.Doubt.NO_RECOVERY),
+                        endNanos,
+                        "at the end, " + condition.explanation());
             }
             pending.addFirst(overdue.getAsLong());
             expire(endNanos);
@@ -342,8 +356,9 @@ public final class Eventually implements Expectation {
             String deadline = met == 0 ? "the deadline" : "the last deadline";
             return untested(endNanos, "the run ended before " + deadline + ", and " + condition.explanation())
                     .advising(runUntilDeadlineOf(pending.getLast()));
-        } else if (hasUnjudgedMiss) {
-            return unjudged("deadline", endNanos, "the nodes recovered only later");
+        } else if (hasUnjudgedMiss
+                && (worst == null || review.apply(Judged.Doubt.LATE_RECOVERY) != Judged.Doubt.NONE)) {
+            return unjudged("deadline", Judged.Doubt.LATE_RECOVERY, endNanos, "the nodes recovered only later");
         } else if (worst != null) {
             return passed(worst, endNanos);
         } else if (open != null) {
@@ -356,8 +371,13 @@ public final class Eventually implements Expectation {
                         .advising("Make sure that a fault causes one, or change 'after'");
     }
 
-    private Verdict unjudged(String noun, long endNanos, String outcome) {
-        return Verdict.of(name, true, new Judged(0, noun), endNanos, MOVED + ", and " + outcome)
+    private Verdict unjudged(String noun, Judged.Doubt doubt, long endNanos, String outcome) {
+        return Verdict.of(
+                        name,
+                        true,
+                        new Judged(0, noun, ImmutableList.of(), doubt),
+                        endNanos,
+                        MOVED + ", and " + outcome)
                 .advising(IF_MOVED);
     }
 

@@ -11,10 +11,29 @@ import java.util.stream.Collectors;
  * @param count how many cases could have made the check fail
  * @param noun the name of one case, such as {@code node}, {@code sample} or {@code operation}
  * @param leftOut the running nodes that the check is about, but knows nothing of
+ * @param doubt why the cases allow no verdict, if dsim knows a more precise reason than a lack of cases
  */
-public record Judged(long count, String noun, ImmutableList<Address> leftOut) {
+public record Judged(long count, String noun, ImmutableList<Address> leftOut, Doubt doubt) {
 
     private static final int NAMES_MAX = 3;
+
+    /** The reasons for a vacuous verdict that decide how its run counts among many. Later releases may add reasons. */
+    public enum Doubt {
+        NONE,
+        /** The nodes have missed a deadline that random faults had moved into a planned fault, but have recovered later. */
+        LATE_RECOVERY,
+        /** The nodes have missed a moved deadline, and have never recovered. */
+        NO_RECOVERY,
+        /** The nodes have missed a moved deadline, and a planned cut still separates them at the end. */
+        SEPARATED,
+        /** The verdict depends on which node an id belongs to. */
+        AMBIGUOUS_ID
+    }
+
+    /** Some cases without a particular doubt. */
+    public Judged(long count, String noun, ImmutableList<Address> leftOut) {
+        this(count, noun, leftOut, Doubt.NONE);
+    }
 
     /** Some cases, with no node left out. */
     public Judged(long count, String noun) {

@@ -143,6 +143,27 @@ class SparkIT {
         assertEquals(text(sweep("here")), text(sweep("there", "--on", "local[2]")));
     }
 
+    /** These nodes never replace a crashed leader, which only the runs without the storm can show. */
+    @Test
+    void judgesThePlanOfEachSeedAsOnThisMachine() throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("s.yaml"), """
+                stop: {at: 40s}
+                nodes: {p: {run: bully, count: 4, params: {probe-every: never}}}
+                faults: [{at: 5s, for: 15s, crash: leader}]
+                chaos: {storm: true}
+                expect: [{eventually: leader-agreed, within: 6s, after: crash}]
+                """);
+        List<String> sweep = new ArrayList<>(List.of("sweep", "s.yaml", "--seeds", "1..3", "--fresh", "--json"));
+        String expected = text(dsim(".", sweep));
+        sweep.addAll(List.of("--on", "local[2]"));
+
+        Process there = dsim(".", sweep);
+
+        assertEquals(expected, text(there));
+        assertEquals(1, there.waitFor());
+        assertTrue(expected.contains("withoutRandomFaults"), expected);
+    }
+
     @Test
     void huntsInTheJavaLabAsOnThisMachine() throws IOException, InterruptedException {
         String master = daemon(MASTER, "master.Master").group(1);

@@ -34,7 +34,6 @@ import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.trial.Journal;
-import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.WorkerPool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -172,8 +171,7 @@ final class GradeCommand implements Callable<Integer> {
                     all,
                     Sets.difference(wanted, fair),
                     Stream.concat(ofSolution.stream(), marks.stream()));
-            Document document =
-                    completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks, range.firstSeed());
+            Document document = completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks);
             files.print(console, document);
             Map<String, String> links = new HashMap<>();
             files.page().ifPresent(page -> {
@@ -188,7 +186,7 @@ final class GradeCommand implements Callable<Integer> {
                     links.put(each.student(), each.name());
                 }
             });
-            files.write(completed(report.ofClass(marks, students.size(), links), marks, range.firstSeed()));
+            files.write(completed(report.ofClass(marks, students.size(), links), marks));
             if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
                 throw new UsageException(
                         "the marks are incomplete, because a program has neither answered nor computed."
@@ -202,24 +200,27 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     /** Adds what was not tested, and the command that repeats the runs without random faults if a student has not passed them. */
-    private Document completed(Document report, List<Mark> marks, Seed seed) {
+    private Document completed(Document report, List<Mark> marks) {
         Untested untested =
                 marks.stream().map(mark -> mark.submission().untested()).reduce(Untested.NOTHING, Untested::and);
         return untested.addTo(report, search.wayToAllKinds())
                 .withNext(marks.stream()
-                        .filter(mark -> !mark.ofPlan().isEmpty())
+                        .flatMap(mark -> mark.seedOfPlan().map(seed -> again(mark, seed)).stream())
                         .limit(1)
-                        .map(mark -> again(mark.submission().plan().orElseThrow(), seed))
                         .toList());
     }
 
-    private dsim.document.Command again(PlanAlone plan, Seed seed) {
+    private dsim.document.Command again(Mark mark, Seed seed) {
         List<String> words = Lists.newArrayList("grade", file);
         folders.forEach(folder -> words.add(folder.toString()));
         reference.ifPresent(folder -> words.addAll(List.of("--reference", folder.toString())));
         classList.ifPresent(list -> words.addAll(List.of("--class", list)));
-        Iterables.concat(set.values(), plan.settings()).forEach(setting -> words.addAll(List.of("--set", setting)));
-        words.addAll(List.of("--seeds", seed.toString(), "--no-variations"));
+        Iterables.concat(set.values(), mark.submission().plan().settings())
+                .forEach(setting -> words.addAll(List.of("--set", setting)));
+        words.addAll(List.of("--seeds", seed.toString()));
+        if (mark.variations().isEmpty()) {
+            words.add("--no-variations");
+        }
         return console.call().with(ImmutableList.copyOf(words));
     }
 

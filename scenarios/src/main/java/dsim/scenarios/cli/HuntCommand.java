@@ -1,7 +1,6 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Section;
@@ -38,6 +37,7 @@ import dsim.scenarios.program.process.SwitchScopes;
 import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunExecutor;
+import dsim.scenarios.trial.RunSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +106,7 @@ final class HuntCommand implements Callable<Integer> {
                 reading.orThrow().hasPrograms()
                         ? draft.text()
                         : reading.definition().orElseThrow(),
+                PlanAlone.of(reading),
                 range.firstSeed(),
                 range.seeds(),
                 seeds.text().isEmpty() && time.text().isEmpty(),
@@ -126,8 +127,7 @@ final class HuntCommand implements Callable<Integer> {
             }
             Document ofSeeds = failureAsWritten(seedSearch, reading, stages, interruption)
                     .orElseGet(() -> report(seedSearch, draft, reading.setAside(), stages, interruption));
-            Document document = PlanAlone.untestedIn(reading)
-                    .addTo(withPlan(ofSeeds, reading, range.firstSeed(), stages, interruption), search.wayToAllKinds());
+            Document document = PlanAlone.untestedIn(reading).addTo(ofSeeds, search.wayToAllKinds());
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
@@ -144,7 +144,8 @@ final class HuntCommand implements Callable<Integer> {
             return Optional.empty();
         }
         ScenarioDraft draft = reading.draft().orElseThrow();
-        SeedSearch plain = new SeedSearch(new Hunt(reading.orThrow(), draft.text(), hunt.firstSeed(), 1, false, false));
+        SeedSearch plain = new SeedSearch(
+                new Hunt(reading.orThrow(), draft.text(), hunt.plan(), hunt.firstSeed(), 1, false, false));
         stages.run(
                 () -> "trying the seed as written",
                 () -> plain.run(new LocalExecutor(1, interruption), interruption::isWanted, () -> {}));
@@ -154,27 +155,26 @@ final class HuntCommand implements Callable<Integer> {
                         .with(Answer.of("Seed " + seed + " fails only without variations.")));
     }
 
-    /** Runs the plan without the random faults, unless the hunt has failed already. */
-    private Document withPlan(
-            Document report, ParseResult reading, Seed seed, Stages stages, Interruption interruption) {
-        List<String> run = Lists.newArrayList("run", options.nameOrFile());
-        options.set().forEach(given -> run.addAll(List.of("--set", given)));
-        return PlanAlone.of(reading)
-                .filter(plan -> report.status() != Status.FAIL && !interruption.isWanted())
-                .flatMap(plan -> stages.call(
-                        () -> "running the plan without random faults",
-                        () -> plan.run(seed, Optional.empty(), interruption)))
-                .flatMap(Function.identity())
-                .filter(objection -> objection.status() != report.status())
-                .map(objection -> objection.addTo(report, console.call().with(ImmutableList.copyOf(run))))
-                .orElse(report);
+    /** The command that repeats the plan of a seed. Only the written file contains the variations of programs. */
+    private dsim.document.Command replayOfPlan(Hunt hunt, Seed seed, FailureFiles.Written written) {
+        if (hunt.isAimed() && !written.next().isEmpty()) {
+            return written.next().get(0);
+        }
+        List<String> run = List.of("run", options.nameOrFile(), "--seed", seed.toString());
+        return console.call()
+                .with(SearchOptions.withSettings(
+                        SearchOptions.withSettings(run, options.set()),
+                        hunt.plan().settings()));
     }
 
     /** Writes the first failing or open scenario, and makes the further runs that the report needs. */
     private Document report(
-            SeedSearch seedSearch, ScenarioDraft draft, SetAside setAside, Stages stages, Interruption interruption) {
+            SeedSearch seedSearch, ScenarioDraft whole, SetAside setAside, Stages stages, Interruption interruption) {
         Hunt.Result result = seedSearch.result();
         Scenario scenario = result.hunt().scenario();
+        Optional<Seed> shown = result.firstFailing().or(result::firstOpen);
+        Optional<RunSummary.Failure> ofPlan = shown.flatMap(result::withoutRandomFaults);
+        ScenarioDraft draft = ofPlan.isPresent() ? result.hunt().plan().in(whole) : whole;
         Optional<Scenario> failing = result.firstFailing().map(seedSearch::scenarioOf);
         Optional<FailureFiles.Found> found = failing.map(first -> failures.keep(
                 console,
@@ -211,10 +211,13 @@ final class HuntCommand implements Callable<Integer> {
                         .map(seed -> writeOpen(draft, seedSearch.scenarioOf(seed))))
                 .orElse(new FailureFiles.Written(ImmutableList.of(), ImmutableList.of()));
         Optional<Diagnosis> diagnosis = scenario.chaos()
+                .filter(any -> ofPlan.isEmpty())
                 .flatMap(chaos ->
                         found.flatMap(FailureFiles.Found::smallest).map(smallest -> new Diagnosis(chaos, smallest)));
         List<Section> sections = new ArrayList<>(written.sections());
         diagnosis.map(Diagnosis::sections).ifPresent(sections::addAll);
+        ofPlan.ifPresent(check ->
+                sections.add(PlanAlone.field(check, replayOfPlan(result.hunt(), shown.orElseThrow(), written))));
         Document document = new HuntReport(
                         result,
                         Stream.concat(

@@ -70,16 +70,16 @@ final class StudentPages {
         Mark.Finding finding = worse.map(Mark.Varied::finding).orElseGet(mark::finding);
         if (!finding.observed().isEmpty() && mark.submission().lack().isEmpty()) {
             try {
-                ScenarioDraft varied = finding.kind() == Mark.Kind.FAILED_PLAN
-                                || finding.kind() == Mark.Kind.UNTESTED_PLAN
-                        ? mark.submission().plan().orElseThrow().draft()
-                        : mark.submission()
-                                .varied(worse.map(Mark.Varied::variations).orElse(mark.variations()));
+                ScenarioDraft whole = mark.submission()
+                        .varied(worse.map(Mark.Varied::variations).orElse(mark.variations()));
+                boolean isOfPlan = worse.map(Mark.Varied::isOfPlan)
+                        .orElse(mark.seedOfPlan().isPresent());
+                ScenarioDraft varied = isOfPlan ? mark.submission().plan().in(whole) : whole;
                 Seed seed = report.seeds().get(finding.run());
                 draft = Optional.of(varied.with("scenario", "").with("seed", seed.toString()));
                 Scenario asRun = grading.aimed(varied.compile().orElseThrow().withSeed(seed));
                 draft = Optional.of(draft.get().withDrawnFaults(asRun));
-                if (finding.kind() == Mark.Kind.FAILED_CHECK || finding.kind() == Mark.Kind.FAILED_PLAN) {
+                if (finding.kind() == Mark.Kind.FAILED_CHECK) {
                     Shrinker.Failing smallest = smallest(Shrinker.explicit(varied, asRun, "grade"));
                     sections.addAll(sections(smallest, scenario));
                     draft = Optional.of(smallest.draft());

@@ -7,8 +7,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Document;
-import dsim.document.Status;
-import dsim.random.Seed;
 import dsim.reports.print.MarkdownPrinter;
 import dsim.reports.stats.StopRule;
 import dsim.scenarios.cli.console.Console;
@@ -116,9 +114,6 @@ final class SweepCommand implements Callable<Integer> {
     /** What is left untested at any point of the grid. */
     private Untested untested = Untested.NOTHING;
 
-    /** The plans that also have to run without random faults, by the values of their points. */
-    private final Map<ImmutableMap<String, String>, PlanAlone> plansAlone = new LinkedHashMap<>();
-
     SweepCommand(Console console) {
         this.console = console;
     }
@@ -151,8 +146,8 @@ final class SweepCommand implements Callable<Integer> {
             ParseResult reading = source.valid(options.nameOrFile(), overrides(values));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
             untested = untested.and(PlanAlone.untestedIn(reading));
-            PlanAlone.of(reading).ifPresent(alone -> plansAlone.put(values, alone));
-            points.add(new SweepPoint(values, there, reading.definition().orElseThrow()));
+
+            points.add(new SweepPoint(values, there, reading.definition().orElseThrow(), PlanAlone.of(reading)));
         }
         return new SweepPlan(points.build(), all, target(scenario, all.size()));
     }
@@ -303,30 +298,10 @@ final class SweepCommand implements Callable<Integer> {
             }
             SweepReport report =
                     new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again);
-            Document document =
-                    untested.addTo(withPlans(report.document(), plan.seeds().get(0), interruption));
+            Document document = untested.addTo(report.document());
             print(document, result, path);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
-    }
-
-    /** Runs the plan of each point without the random faults, until the sweep has failed. */
-    private Document withPlans(Document report, Seed seed, Interruption interruption) {
-        Document worst = report;
-        for (Map.Entry<ImmutableMap<String, String>, PlanAlone> point : plansAlone.entrySet()) {
-            Status soFar = worst.status();
-            if (soFar == Status.FAIL || interruption.isWanted()) {
-                break;
-            }
-            ImmutableList.Builder<String> values = ImmutableList.builder();
-            point.getKey().forEach((path, value) -> values.add("--set", path + "=" + value));
-            worst = point.getValue()
-                    .run(seed, end(), interruption)
-                    .filter(objection -> objection.status() != soFar)
-                    .map(objection -> objection.addTo(report, again(values.build())))
-                    .orElse(worst);
-        }
-        return worst;
     }
 
     private void print(Document document, SweepResult result, Path path) {

@@ -3,7 +3,6 @@ package dsim.scenarios.grade;
 import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Status;
-import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.Checker;
@@ -11,9 +10,6 @@ import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.watch.FactCheck;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.trial.PlanAlone;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * A check or a duty that has not passed in one run.
@@ -45,30 +41,6 @@ record CheckResult(Duty.Id id, String name, Kind kind, Status status, String say
                         i < claims.size() ? kindOf(claims.get(i)) : Kind.OTHER,
                         verdict.holds() ? Status.VACUOUS : Status.FAIL,
                         RunReport.explanation(verdict)));
-            }
-        }
-        return checks.build();
-    }
-
-    /** The deadlines that a student has not passed without random faults, with the positions that they have in the whole scenario. */
-    static ImmutableList<CheckResult> ofPlan(PlanAlone plan, Mark alone) {
-        List<ExpectationSpec> claims = Submission.compiled(plan.draft()).claims();
-        ImmutableList.Builder<CheckResult> checks = ImmutableList.builder();
-        for (int i = 0; i < plan.positions().size(); i++) {
-            Duty.Id id = Duty.Id.ofCheck(i);
-            Optional<String> reason = alone.runs().stream()
-                    .flatMap(run -> run.unpassed().stream())
-                    .filter(check -> check.id.equals(id) && (check.status == Status.FAIL || plan.needsEvidence()))
-                    .map(CheckResult::says)
-                    .findFirst()
-                    .or(() -> alone.obstacle().map(Throwable::getMessage));
-            if (reason.isPresent()) {
-                checks.add(new CheckResult(
-                        Duty.Id.ofCheck(plan.positions().get(i)),
-                        ExpectationText.of(claims.get(i)),
-                        kindOf(claims.get(i)),
-                        alone.checks().containsKey(id) ? Status.FAIL : Status.VACUOUS,
-                        "without the random faults, " + reason.get()));
             }
         }
         return checks.build();

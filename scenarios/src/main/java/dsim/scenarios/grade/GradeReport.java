@@ -230,10 +230,11 @@ public record GradeReport(
             case FAILED_CHECK ->
                 String.join(", ", mark.checks().values())
                         + share(mark.failedRuns().size(), mark)
+                        + mark.seedOfPlan()
+                                .map(seed -> "; seed " + seed + " fails without its random faults")
+                                .orElse("")
                         + need
                         + alsoExits;
-            case FAILED_PLAN -> String.join(", ", mark.checks().values()) + " (without the random faults)" + alsoExits;
-            case UNTESTED_PLAN -> "a deadline is not tested without the random faults" + alsoExits;
             case UNTESTED, LEFT_OPEN, TEACHERS_PROGRAM ->
                 kind + (mark.openRuns() > 0 ? share(mark.openRuns(), mark) : "") + need + alsoExits;
             case NO_RESULT, OTHER_WORDING, ENDLESS -> kind + need + alsoExits;

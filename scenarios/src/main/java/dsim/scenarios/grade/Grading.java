@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import dsim.actor.Address;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -21,6 +22,8 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.Journal;
+import dsim.scenarios.trial.Judgement;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunSummary;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
@@ -35,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel.
@@ -89,32 +93,15 @@ public final class Grading {
             if (mark.result() != Mark.Result.PASSED && !variations.isEmpty() && mayHavePoints(mark)) {
                 Mark plain = hunt(submission, ImmutableSet.of(), plan.seeds());
                 if (plain.hasPoints()) {
-                    return Optional.of(
-                            withPlan(worsening(plain, mark).map(plain::with).orElse(plain)));
+                    return Optional.of(worsening(plain, mark).map(plain::with).orElse(plain));
                 }
             }
-            return Optional.of(withPlan(explained(mark)));
+            return Optional.of(explained(mark));
         } catch (StalledException e) {
             return Optional.of(Mark.of(submission, variations, List.of(), Optional.of(e)));
         } catch (RunStoppedException e) {
             return Optional.empty();
         }
-    }
-
-    /** Adds the result of one run without random faults, unless the student's program could not finish its seeds. */
-    private Mark withPlan(Mark mark) {
-        return mark.submission()
-                .plan()
-                .filter(any -> !mark.runs().isEmpty()
-                        && mark.obstacle().isEmpty()
-                        && mark.runs().stream().noneMatch(GradedRun::isLast))
-                .map(alone -> mark.withPlan(CheckResult.ofPlan(
-                        alone,
-                        hunt(
-                                mark.submission().in(alone),
-                                ImmutableSet.of(),
-                                plan.seeds().subList(0, 1)))))
-                .orElse(mark);
     }
 
     /** A checker names no duties in a run that a variation has cut short. */
@@ -156,7 +143,8 @@ public final class Grading {
                             String.join(", ", further.values()),
                             run.nouns(needed),
                             new Mark.Finding(Mark.Kind.FAILED_CHECK, i, observed),
-                            varied.variations()));
+                            varied.variations(),
+                            run.summary().isDecidedByPlan()));
                 }
             }
         }
@@ -166,8 +154,12 @@ public final class Grading {
         Mark.Finding finding = varied.finding();
         ImmutableList<Variation> needed =
                 needed(varied, finding.run(), single -> single.result() != Mark.Result.PASSED);
-        return Optional.of(
-                new Mark.Varied(finding.kind().toString(), varied.nouns(needed), finding, varied.variations()));
+        return Optional.of(new Mark.Varied(
+                finding.kind().toString(),
+                varied.nouns(needed),
+                finding,
+                varied.variations(),
+                varied.seedOfPlan().isPresent()));
     }
 
     /**
@@ -186,7 +178,7 @@ public final class Grading {
                         needed.isEmpty() ? ImmutableSet.of() : without(mark.variations(), needed),
                         plan.seeds());
             }
-            return Optional.of(withPlan(mark));
+            return Optional.of(mark);
         } catch (RunStoppedException e) {
             return Optional.empty();
         }
@@ -261,28 +253,44 @@ public final class Grading {
     }
 
     private GradedRun run(Scenario scenario, Submission submission) {
-        Scenario aimed = aimed(scenario);
-        Incidents incidents = new Incidents(scenario.groups().stream()
+        ImmutableSet<Address> teachers = scenario.groups().stream()
                 .filter(group -> submission.teachers().contains(group.name()))
                 .flatMap(group -> group.addresses().stream())
-                .collect(ImmutableSet.toImmutableSet()));
+                .collect(ImmutableSet.toImmutableSet());
+        Incidents ofDrawn = new Incidents(teachers);
+        Incidents ofPlan = new Incidents(teachers);
         Evidence.Endings endings = new Evidence.Endings();
-        TimeLimit limit = new TimeLimit(plan.runLimit());
         JudgedDuties duties = new JudgedDuties();
         int planned = scenario.faults().entries().size();
-        RunResult result = ScenarioRun.evaluate(aimed, planned, events, incidents, endings, duties, limit);
-        limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
-        GradedRun run = new GradedRun(
-                RunSummary.of(result, scenario),
-                Evidence.of(result, scenario, endings),
+        RunResult drawn = evaluate(aimed(scenario), planned, ofDrawn, endings, duties);
+        boolean isEndless =
+                drawn.verdicts().stream().anyMatch(verdict -> verdict.name().equals(ScenarioRun.WITHIN_LIMITS));
+        Judgement judgement = Judgement.ofEachCheck(
+                        scenario,
+                        drawn,
+                        isEndless ? PlanAlone.NONE : submission.plan(),
+                        alone -> evaluate(alone, planned, ofPlan))
+                .orElseThrow(() -> new RunStoppedException("interrupted"));
+        Incidents incidents = judgement.worsePlan().isPresent() ? ofPlan : ofDrawn;
+        return new GradedRun(
+                RunSummary.of(judgement),
+                Evidence.of(judgement, scenario, endings),
                 incidents.first(),
-                CheckResult.in(result),
-                duties.of(result, submission.checksWithPoints(), planned),
+                CheckResult.in(judgement.result()),
+                duties.of(judgement.result(), submission.checksWithPoints(), planned),
                 incidents.idleRules());
-        if (run.failure(ScenarioRun.NOT_STOPPED).isPresent()) {
-            throw new RunStoppedException("interrupted");
-        }
-        return run;
+    }
+
+    /** Makes one run within the limit of processor time. */
+    private RunResult evaluate(Scenario scenario, int planned, Incidents incidents, TraceSink... listeners) {
+        TimeLimit limit = new TimeLimit(plan.runLimit());
+        RunResult result = ScenarioRun.evaluate(
+                scenario,
+                planned,
+                Stream.concat(Stream.of(events, incidents, limit), Stream.of(listeners))
+                        .toArray(TraceSink[]::new));
+        limit.check(result, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
+        return result;
     }
 
     private synchronized Optional<GradedRun> find(String key, Seed seed) {

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import dsim.document.Status;
+import dsim.random.Seed;
 import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.NotStartedException;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
  * @param obstacle why the next run had no result
  * @param need the variations without which the first failing or untested seed passes
  * @param varied what only a variation shows, where there are points; the runs then have no variations
- * @param ofPlan the deadlines that have not passed in the run without random faults
  */
 public record Mark(
         Submission submission,
@@ -36,8 +36,7 @@ public record Mark(
         ImmutableList<GradedRun> runs,
         Optional<ProgramException> obstacle,
         Optional<Need> need,
-        Optional<Varied> varied,
-        ImmutableList<CheckResult> ofPlan) {
+        Optional<Varied> varied) {
 
     static final String NO_FAULT_HIT = "no random fault had an effect";
 
@@ -54,8 +53,10 @@ public record Mark(
      * @param what the duties or checks that fail, or why the result is open
      * @param needs the variations that this needs, in words
      * @param variations the variations that the seeds drew
+     * @param isOfPlan whether the seed shows the finding only without its random faults
      */
-    public record Varied(String what, String needs, Finding finding, ImmutableSet<Variation> variations) {
+    public record Varied(
+            String what, String needs, Finding finding, ImmutableSet<Variation> variations, boolean isOfPlan) {
 
         @Override
         public String toString() {
@@ -84,13 +85,13 @@ public record Mark(
         NOT_STARTED(Result.OPEN, "did not start"),
         ENDLESS(Result.FAILED, "endless loop"),
         FAILED_CHECK(Result.FAILED, "failed check"),
-        FAILED_PLAN(Result.FAILED, "failed check"),
+
         NO_RESULT(Result.OPEN, "no result"),
         TEACHERS_PROGRAM(Result.OPEN, "the teacher's program failed"),
         OTHER_WORDING(Result.OPEN, "other wording or no output"),
         LEFT_OPEN(Result.OPEN, "the checker cannot tell"),
         UNTESTED(Result.OPEN, "nothing tested"),
-        UNTESTED_PLAN(Result.OPEN, "nothing tested"),
+
         VARIED(Result.OPEN, "only with a variation");
 
         private final Result result;
@@ -124,13 +125,7 @@ public record Mark(
             List<GradedRun> runs,
             Optional<ProgramException> obstacle) {
         return new Mark(
-                submission,
-                variations,
-                ImmutableList.copyOf(runs),
-                obstacle,
-                Optional.empty(),
-                Optional.empty(),
-                ImmutableList.of());
+                submission, variations, ImmutableList.copyOf(runs), obstacle, Optional.empty(), Optional.empty());
     }
 
     /** The first reason that applies. */
@@ -143,24 +138,24 @@ public record Mark(
                 .or(() -> first(Kind.NOT_STARTED, run -> run.cause(GradedRun.Note.NOT_STARTED)))
                 .or(() -> first(Kind.ENDLESS, run -> run.failure(ScenarioRun.WITHIN_LIMITS)))
                 .or(() -> first(Kind.FAILED_CHECK, run -> failure(run, hasOtherWording)))
-                .or(() -> firstOfPlan(Kind.FAILED_PLAN, Status.FAIL))
                 .or(() -> obstacle.map(
                         cause -> new Finding(kindOf(cause), runs.size(), String.valueOf(cause.getMessage()))))
                 .or(() -> first(Kind.TEACHERS_PROGRAM, run -> run.cause(GradedRun.Note.TEACHER)))
                 .or(() -> outcomes().verdict(Outcomes.Demand.EVERY_RUN) == Status.PASS
                         ? Optional.empty()
                         : Optional.of(whyOpen(hasOtherWording)))
-                .or(() -> firstOfPlan(Kind.UNTESTED_PLAN, Status.VACUOUS))
                 .or(() -> varied.map(each -> new Finding(Kind.VARIED, each.finding.run, each.finding.observed)))
                 .or(() -> first(Kind.PASSED, Mark::exit))
                 .orElse(new Finding(Kind.PASSED, 0, ""));
     }
 
-    private Optional<Finding> firstOfPlan(Kind kind, Status status) {
-        return ofPlan.stream()
-                .filter(check -> check.status() == status)
+    /** The seed behind the result, if it shows that result only without its random faults. */
+    public Optional<Seed> seedOfPlan() {
+        return runs.stream()
+                .skip(finding().run())
                 .findFirst()
-                .map(check -> new Finding(kind, 0, check.name() + ": " + check.says()));
+                .filter(run -> run.summary().isDecidedByPlan())
+                .map(GradedRun::seed);
     }
 
     private Outcomes outcomes() {
@@ -260,9 +255,8 @@ public record Mark(
 
     /** The names of the duties, and of the checks without duties, that have failed with any seed. */
     ImmutableMap<Duty.Id, String> checks() {
-        return Stream.concat(
-                        failedRuns().stream().flatMap(run -> failedIn(run).stream()),
-                        ofPlan.stream().filter(check -> check.status() == Status.FAIL))
+        return failedRuns().stream()
+                .flatMap(run -> failedIn(run).stream())
                 .collect(ImmutableMap.toImmutableMap(CheckResult::id, CheckResult::name, (first, later) -> first));
     }
 
@@ -282,14 +276,10 @@ public record Mark(
     }
 
     Mark needing(Need variationsOfFailure) {
-        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure), varied, ofPlan);
+        return new Mark(submission, variations, runs, obstacle, Optional.of(variationsOfFailure), varied);
     }
 
     Mark with(Varied worse) {
-        return new Mark(submission, variations, runs, obstacle, need, Optional.of(worse), ofPlan);
-    }
-
-    Mark withPlan(ImmutableList<CheckResult> unpassed) {
-        return new Mark(submission, variations, runs, obstacle, need, varied, unpassed);
+        return new Mark(submission, variations, runs, obstacle, need, Optional.of(worse));
     }
 }

@@ -63,16 +63,8 @@ record Score(ImmutableList<Duty> duties) {
             case NO_PROGRAM, BROKEN -> duty.judged(Status.FAIL, finding.kind().toString());
             case NO_FOLDER, OTHER_FILES, NOT_STARTED ->
                 duty.judged(Status.VACUOUS, finding.kind().toString());
-            default -> withPlan(inAllRuns(duty, mark), mark);
+            default -> inAllRuns(duty, mark);
         };
-    }
-
-    private static Duty withPlan(Duty duty, Mark mark) {
-        return mark.ofPlan().stream()
-                .filter(check -> check.id().equals(duty.id()) && duty.status() != Status.FAIL)
-                .findFirst()
-                .map(check -> duty.judged(check.status(), check.says()))
-                .orElse(duty);
     }
 
     private static Duty inAllRuns(Duty duty, Mark mark) {

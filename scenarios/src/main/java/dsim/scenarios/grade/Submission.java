@@ -34,7 +34,7 @@ import java.util.Set;
  * @param checkers the files of the checkers, by their position in the scenario
  * @param cells the student's other cells in the class list
  * @param lack the files that are missing, if any
- * @param plan the scenario without its random faults, if they move its deadlines
+ * @param plan what each seed also runs without random faults
  */
 public record Submission(
         String student,
@@ -46,7 +46,7 @@ public record Submission(
         ImmutableMap<Integer, String> checkers,
         ImmutableMap<String, String> cells,
         Optional<Lack> lack,
-        Optional<PlanAlone> plan,
+        PlanAlone plan,
         Untested untested) {
 
     /**
@@ -99,22 +99,6 @@ public record Submission(
                 ownCells,
                 Optional.of(none),
                 plan,
-                untested);
-    }
-
-    /** The same work in the scenario without random faults, in which nothing has points. */
-    Submission in(PlanAlone alone) {
-        return new Submission(
-                student,
-                folder,
-                alone.draft(),
-                groups,
-                teachers,
-                ImmutableMap.of(),
-                ImmutableMap.of(),
-                cells,
-                lack,
-                Optional.empty(),
                 untested);
     }
 

@@ -15,7 +15,7 @@ import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trail.EarlyExits;
-import dsim.scenarios.trial.FaultEffects;
+import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.RunOutcome;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
@@ -105,15 +105,19 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, Ending>
      *
      * @param written its scenario before the random faults were drawn
      */
-    public static Evidence of(RunResult result, Scenario written, Endings endings) {
-        FaultEffects faults = FaultEffects.of(result, written);
-        RunOutcome outcome = RunOutcome.of(result.outcome(), faults.isBadLuck());
+    public static Evidence of(Judgement judgement, Scenario written, Endings endings) {
+        RunResult result = judgement.result();
+        RunOutcome outcome = judgement.countsAs();
         long stormEnd = written.chaos()
                 .filter(Chaos::isStorm)
                 .map(storm -> storm.to().toNanos())
                 .orElse(0L);
         return new Evidence(
-                outcome == RunOutcome.VACUOUS || faults.isStalled() ? lack(result) : "",
+                outcome == RunOutcome.VACUOUS
+                                || outcome == RunOutcome.LEFT_OUT
+                                        && judgement.faults().isStalled()
+                        ? lack(result)
+                        : "",
                 outcome == RunOutcome.LEFT_OUT,
                 endings.given(Math.min(result.virtualNanos() / 2, result.virtualNanos() - stormEnd)));
     }

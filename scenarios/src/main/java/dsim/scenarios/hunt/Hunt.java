@@ -3,29 +3,40 @@ package dsim.scenarios.hunt;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
 import dsim.check.ClientRequest;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.trial.Outcomes;
+import dsim.scenarios.trial.PlanAlone;
+import dsim.scenarios.trial.RunSummary;
 import java.util.Optional;
 
 /**
  * Runs of a scenario with consecutive seeds.
  *
  * @param definition the scenario as YAML, for other machines
+ * @param plan what each seed also runs without random faults
  * @param firstSeed the first one
  * @param seeds how many at most
  * @param isSearch whether to stop at the first seed that fails; otherwise the failure rate is measured
  * @param isAimed whether random faults {@linkplain Aim aim} at messages; only for programs
  */
 public record Hunt(
-        Scenario scenario, String definition, Seed firstSeed, long seeds, boolean isSearch, boolean isAimed) {
+        Scenario scenario,
+        String definition,
+        PlanAlone plan,
+        Seed firstSeed,
+        long seeds,
+        boolean isSearch,
+        boolean isAimed) {
 
     /**
      * The result of a hunt.
      *
      * @param runs how many seeds were run, from the first on
      * @param failures by the index of the seed, from 0
+     * @param withoutRandomFaults the check through which the plan alone has decided a seed, by the index of the seed
      * @param requests the client requests of all runs, by their outcomes
      * @param open why runs without a failure have not passed, by the index of the seed
      * @param warnings the most frequent ones of the runs
@@ -38,6 +49,7 @@ public record Hunt(
             Outcomes outcomes,
             Activity.Typical typical,
             ImmutableSortedMap<Long, Failure> failures,
+            ImmutableSortedMap<Long, RunSummary.Failure> withoutRandomFaults,
             ImmutableMap<ClientRequest.Outcome, Long> requests,
             ImmutableSortedMap<Long, String> open,
             ImmutableList<String> warnings,
@@ -46,6 +58,18 @@ public record Hunt(
 
         public Optional<Seed> firstFailing() {
             return failures.isEmpty() ? Optional.empty() : Optional.of(hunt.seed(failures.firstKey()));
+        }
+
+        /** How many seeds have failed only without their random faults. */
+        long failedPlans() {
+            return Sets.intersection(failures.keySet(), withoutRandomFaults.keySet())
+                    .size();
+        }
+
+        /** The check through which the plan alone has decided a seed, if it has. */
+        public Optional<RunSummary.Failure> withoutRandomFaults(Seed seed) {
+            return Optional.ofNullable(
+                    withoutRandomFaults.get(seed.value() - hunt.firstSeed().value()));
         }
 
         public Optional<Seed> firstOpen() {

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The report of a hunt. */
 public final class HuntReport {
@@ -86,7 +87,7 @@ public final class HuntReport {
         if (!result.failures().isEmpty()) {
             all.add(failures());
         }
-        if (result.failures().isEmpty() && result.runs() > 0) {
+        if (result.failures().size() == result.failedPlans() && result.runs() > 0) {
             all.add(typicalRun());
         }
         if (!switches.isEmpty()) {
@@ -100,8 +101,11 @@ public final class HuntReport {
         if (!warnings.isEmpty()) {
             all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
         }
-        if (outcomes.leftOut() > 0) {
-            all.add(new Paragraphs("notes", "Notes", ImmutableList.of(outcomes.leftOutSentence())));
+        ImmutableList<String> notes = Stream.of(outcomes.leftOutSentence(), failedPlans())
+                .filter(note -> !note.isEmpty())
+                .collect(ImmutableList.toImmutableList());
+        if (!notes.isEmpty()) {
+            all.add(new Paragraphs("notes", "Notes", notes));
         }
         List<Section> evidence = all.build().stream()
                 .filter(section -> isEvidence(section) && (failure.isEmpty() || listsSeveralFailures(section)))
@@ -110,6 +114,10 @@ public final class HuntReport {
                         result.failures().isEmpty() && !hasFaults()
                                 ? "No faults were injected, because the scenario has neither 'faults' nor 'chaos'."
                                 : "",
+                        result.firstFailing()
+                                .filter(seed -> result.withoutRandomFaults(seed).isPresent())
+                                .map(seed -> "Seed " + seed + " fails without its random faults.")
+                                .orElse(""),
                         outcomes.lack().orElse(""),
                         firstOpen())
                 .showing(evidence.toArray(Section[]::new)));
@@ -126,6 +134,14 @@ public final class HuntReport {
                         .addAll(failure)
                         .addAll(all.build())
                         .build());
+    }
+
+    private String failedPlans() {
+        long seeds = result.failedPlans();
+        return seeds == 0
+                ? ""
+                : Numbers.counted(seeds, "seed")
+                        + " failed only without the random faults, which can hide a missed deadline.";
     }
 
     /** The places of thread switches only matter as a limit of a hunt that has found nothing. Warnings are shown anyway. */

@@ -8,7 +8,6 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.check.ClientRequest;
-import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
@@ -17,9 +16,12 @@ import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.FaultEffects;
+import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.Outcomes;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.trial.RunOutcome;
+import dsim.scenarios.trial.RunSummary;
 import dsim.scenarios.trial.RunWarnings;
 import dsim.scenarios.trial.WorkerPool;
 import dsim.trace.TraceSink;
@@ -39,16 +41,18 @@ public final class SeedSearch {
     private static final long WHOLE = -1;
 
     /**
-     * A finished run.
+     * A finished seed.
      *
      * @param failed the first check that failed, if any
      * @param requests the numbers of client requests, in the order of their outcomes
+     * @param digest of the run that has decided the seed
      * @param aim the {@linkplain Aim#times times} of its random faults
      * @param cutAtNanos when it was stopped after a failure, or {@link #WHOLE}
      */
     private record Run(
-            Status verdict,
+            RunOutcome countsAs,
             FaultEffects faults,
+            ImmutableList<RunSummary.Failure> withoutRandomFaults,
             Activity activity,
             ImmutableList<Failure> failed,
             ImmutableLongArray requests,
@@ -67,15 +71,10 @@ public final class SeedSearch {
         boolean isCutTooEarly() {
             return isCut() && failed.stream().noneMatch(failure -> failure.atNanos() < cutAtNanos);
         }
-
-        @Override
-        public RunOutcome countsAs() {
-            return RunOutcome.of(verdict, faults.isBadLuck());
-        }
     }
 
     /** The work for one seed, which may be done on another machine. */
-    private record SeedTrial(boolean isAimed) implements RunExecutor.Trial<Run> {
+    private record SeedTrial(PlanAlone plan, boolean isAimed) implements RunExecutor.Trial<Run> {
 
         @Override
         public Optional<Run> run(Scenario scenario, TraceSink events) {
@@ -87,7 +86,8 @@ public final class SeedSearch {
             return shortened.filter(Run::isCutTooEarly).isPresent() ? run(scenario, aim, events) : shortened;
         }
 
-        private static Optional<Run> run(Scenario scenario, ImmutableLongArray aim, TraceSink... listeners) {
+        private Optional<Run> run(Scenario scenario, ImmutableLongArray aim, TraceSink events, TraceSink... stops) {
+            TraceSink[] listeners = ObjectArrays.concat(events, stops);
             Evidence.Endings endings = new Evidence.Endings();
             Activity.Counter activity = new Activity.Counter();
             int planned = scenario.faults().entries().size();
@@ -97,20 +97,26 @@ public final class SeedSearch {
                             planned,
                             Lists.asList(endings, activity, listeners).toArray(TraceSink[]::new))
                     : ScenarioRun.evaluate(scenario, ObjectArrays.<TraceSink>concat(activity, listeners));
-            return RunExecutor.complete(ended)
-                    .map(result -> new Run(
-                            result.outcome(),
-                            FaultEffects.of(result, scenario),
-                            activity.of(result),
-                            Failure.of(result).stream().collect(ImmutableList.toImmutableList()),
+            boolean isCut = EarlyStop.hasCutRun(List.of(stops));
+            return Judgement.of(
+                            scenario,
+                            ended,
+                            isCut ? PlanAlone.NONE : plan,
+                            alone -> ScenarioRun.evaluate(alone, events))
+                    .map(judgement -> new Run(
+                            judgement.countsAs(),
+                            judgement.faults(),
+                            judgement.withoutRandomFaults(),
+                            activity.of(ended),
+                            Failure.of(judgement.decisive()).stream().collect(ImmutableList.toImmutableList()),
                             ImmutableLongArray.copyOf(
-                                    Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests)),
-                            Evidence.of(result, scenario, endings),
-                            result.warnings(),
-                            IgnoredSettings.in(result.sections()),
-                            result.digest(),
+                                    Stream.of(ClientRequest.Outcome.values()).mapToLong(ended::requests)),
+                            Evidence.of(judgement, scenario, endings),
+                            judgement.decisive().warnings(),
+                            IgnoredSettings.in(judgement.decisive().sections()),
+                            judgement.decisive().digest(),
                             aim,
-                            EarlyStop.hasCutRun(List.of(listeners)) ? result.virtualNanos() : WHOLE));
+                            isCut ? ended.virtualNanos() : WHOLE));
         }
     }
 
@@ -155,7 +161,7 @@ public final class SeedSearch {
                         hunt.scenario(),
                         hunt.definition(),
                         batch.stream().map(hunt::seed).collect(ImmutableList.toImmutableList()),
-                        new SeedTrial(hunt.isAimed())),
+                        new SeedTrial(hunt.plan(), hunt.isAimed())),
                 (batch, finished) -> {
                     for (int i = 0; i < finished.size(); i++) {
                         add(batch.get(i), finished.get(i));
@@ -185,11 +191,14 @@ public final class SeedSearch {
         return runs.size() + " of " + hunt.seeds() + " seeds, " + failures.size() + " failed";
     }
 
-    /** The scenario that a finished seed has run. */
+    /** The scenario that has decided a finished seed. */
     public synchronized Scenario scenarioOf(Seed seed) {
         Run run =
                 Objects.requireNonNull(runs.get(seed.value() - hunt.firstSeed().value()));
-        return Aim.at(hunt.scenario().withSeed(seed), run.aim());
+        Scenario written = hunt.scenario().withSeed(seed);
+        return run.withoutRandomFaults().isEmpty()
+                ? Aim.at(written, run.aim())
+                : hunt.plan().in(written);
     }
 
     /** Whether a whole run repeats the first run of its seed. If that run was stopped after its failure, the same failure has to do. */
@@ -215,6 +224,10 @@ public final class SeedSearch {
                 outcomes,
                 Activity.Typical.of(counted.values().stream().map(Run::activity).toList()),
                 ImmutableSortedMap.copyOf(failures.headMap(end)),
+                ImmutableSortedMap.copyOf(Maps.transformValues(
+                        Maps.filterValues(
+                                counted, run -> !run.withoutRandomFaults().isEmpty()),
+                        run -> run.withoutRandomFaults().get(0))),
                 Maps.toMap(
                         List.of(ClientRequest.Outcome.values()),
                         outcome -> counted.values().stream()

@@ -6,7 +6,9 @@ import com.google.common.collect.Iterables;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.check.Condition;
 import dsim.check.Eventually;
+import dsim.check.Judged;
 import dsim.check.Trigger;
+import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.compile.ExpectationText;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
  *
  * <p>That can move a deadline into another planned fault, from which the scenario never demanded so quick a recovery. It can also move
  * a deadline beyond the fault that causes a temporary condition. A miss of such a deadline is not judged. If the condition never holds
- * again, the same rules apply to a last deadline that ends with the run.
+ * again, the same rules apply to a last deadline that ends with the run. A fault among {@linkplain Participants bystanders} excuses nothing.
  */
 final class MovedDeadlines implements TraceSink {
 
@@ -33,10 +35,12 @@ final class MovedDeadlines implements TraceSink {
     private final Supplier<List<FaultPeriod>> periods;
     private final FaultSchedule all;
     private final Eventually check;
+    private final Participants participants;
     private final boolean awaitsLine;
     private final long overAt;
 
     private boolean holds;
+    private long endNanos;
 
     /** When the condition last stopped holding, before the random faults were over. */
     private long brokenAt = -1;
@@ -46,10 +50,12 @@ final class MovedDeadlines implements TraceSink {
             ExpectationSpec.Eventually claim,
             Condition condition,
             FaultSchedule all,
+            Participants participants,
             Supplier<List<FaultPeriod>> periods) {
         this.claim = claim;
         this.condition = condition;
         this.all = all;
+        this.participants = participants;
         this.periods = periods;
         this.awaitsLine = Triggers.awaitsLineAfterPlan(claim, all);
         this.overAt = endOf(FaultSchedule.Entry::isRandom);
@@ -60,8 +66,9 @@ final class MovedDeadlines implements TraceSink {
                 condition,
                 claim.within(),
                 hasEvent ? claim.after() : Trigger.START_OF_RUN,
-                all.end());
+                FaultPeriod.calmOf(all));
         check.moveDeadlines(overAt, this::isDisturbed, this::isDisturbed);
+        check.reviewDoubts(this::review);
     }
 
     /** The check, which has to get its events through this sink. */
@@ -89,6 +96,39 @@ final class MovedDeadlines implements TraceSink {
         return check.kinds();
     }
 
+    @Override
+    public void onEndOfRun(long nanos) {
+        endNanos = nanos;
+    }
+
+    private Judged.Doubt review(Judged.Doubt doubt) {
+        return switch (doubt) {
+            case LATE_RECOVERY -> hasKeptPlannedDeadlines() ? Judged.Doubt.NONE : doubt;
+            case NO_RECOVERY -> isSeparatedAtEnd() ? Judged.Doubt.SEPARATED : doubt;
+            default -> doubt;
+        };
+    }
+
+    /** Whether all events of the plan came after the random faults. The deadline that was not judged then belongs to a random event. */
+    private boolean hasKeptPlannedDeadlines() {
+        List<Long> events = Triggers.timesOf(claim.after(), planned());
+        return !claim.after().equals(Trigger.CALM)
+                && !events.isEmpty()
+                && events.stream().allMatch(event -> event >= overAt);
+    }
+
+    private boolean isSeparatedAtEnd() {
+        return planned().stream()
+                .anyMatch(fault -> fault.kind().cuts()
+                        && fault.isInForceAt(endNanos)
+                        && participants.areSeparatedBy(fault.line()));
+    }
+
+    /** A heal counts only as the end of its cuts. */
+    private boolean mayDisturb(FaultPeriod fault) {
+        return fault.line().affected() > 0 && fault.kind() != FaultKind.HEAL && participants.areHitBy(fault.line());
+    }
+
     private boolean isPlanned(TraceEvent event) {
         long now = event.timeNanos();
         return planned().stream().anyMatch(fault -> fault.from() == now || fault.to() == now)
@@ -114,7 +154,7 @@ final class MovedDeadlines implements TraceSink {
         if (events.contains(begin)) {
             return false;
         }
-        for (FaultPeriod fault : Iterables.filter(planned(), each -> each.line().affected() > 0)) {
+        for (FaultPeriod fault : Iterables.filter(planned(), this::mayDisturb)) {
             // The check demands its condition in spite of a fault that is in force at its event: only the end is new.
             boolean isExpected = events.stream().anyMatch(event -> event <= begin && fault.isInForceAt(event));
             long newFrom = isExpected ? fault.to() : fault.from();

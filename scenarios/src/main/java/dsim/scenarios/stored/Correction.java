@@ -8,6 +8,7 @@ import dsim.algorithm.Revision;
 import dsim.codec.Transport;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
+import dsim.fault.plan.FaultPeriod;
 import dsim.network.TcpModel;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -45,6 +46,11 @@ public record Correction(String owner, Revision revision) {
     private static final Revision AMBIGUOUS_LEADER = new Revision(
             14, "agreement on an id that may belong to a lost leader is vacuous", ImmutableSet.of("leader-agreed"));
 
+    private static final Revision EXCUSES = new Revision(
+            16,
+            "a fault among bystanders, or a fault that was ended early, excuses no missed deadline",
+            ImmutableSet.of("eventually"));
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -78,7 +84,8 @@ public record Correction(String owner, Revision revision) {
             LAGGING_FOLLOWERS,
             MOVED_DEADLINES,
             AMBIGUOUS_LEADER,
-            new Revision(15, "if nothing more can happen, an open deadline is missed", ImmutableSet.of("eventually")));
+            new Revision(15, "if nothing more can happen, an open deadline is missed", ImmutableSet.of("eventually")),
+            EXCUSES);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -101,6 +108,10 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(LAGGING_FOLLOWERS) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(MOVED_DEADLINES) || movesDeadlines(scenario))
                 .filter(each -> !each.revision.equals(AMBIGUOUS_LEADER) || scenario.hasPrograms())
+                .filter(each -> !each.revision.equals(EXCUSES)
+                        || movesDeadlines(scenario)
+                        || !FaultPeriod.calmOf(scenario.faults())
+                                .equals(scenario.faults().end()))
                 .collect(ImmutableList.toImmutableList());
     }
 

@@ -16,6 +16,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.study.SweepReport.Run;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunOutcome;
 import dsim.scenarios.trial.RunSummary;
 import dsim.scenarios.trial.RunWarnings;
@@ -48,6 +49,11 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                         ? List.of(each(failures, ""), grouped(failures))
                         : List.of(each(failures, isShown ? "Runs that did not pass" : "")));
         warnings(runs).ifPresent(sections::add);
+        failures.stream()
+                .filter(run -> run.summary().isDecidedByPlan())
+                .min(Comparator.comparing(run -> run.summary().countsAs()))
+                .ifPresent(run -> sections.add(
+                        PlanAlone.field(run.summary().withoutRandomFaults().get(0), replay(run))));
         return sections;
     }
 
@@ -64,10 +70,15 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                 .filter(run -> run.summary().outcome() != Status.PASS)
                 .min(Comparator.comparing(run -> run.summary().countsAs()));
         Answer listed = answer.showing(each(first.stream().toList(), "The first run that did not pass"));
-        return first.map(run -> explanation(run.at().point().scenario(), run.summary()))
+        return first.map(run -> explanation(decisive(run), run.summary()))
                 .filter(sentences -> !sentences.isEmpty())
                 .map(sentences -> listed.showing(new Paragraphs("", "In that run", sentences)))
                 .orElse(listed);
+    }
+
+    private static Scenario decisive(Run run) {
+        SweepPoint point = run.at().point();
+        return run.summary().isDecidedByPlan() ? point.alone().in(point.scenario()) : point.scenario();
     }
 
     /** The sentences of the algorithms about a failed run. A summary lacks them, so the run is repeated if it is short. */
@@ -175,6 +186,9 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
         ImmutableList.Builder<String> arguments =
                 ImmutableList.<String>builder().add("--seed", seed(run));
         run.at().point().values().forEach((path, value) -> arguments.add("--set", path + "=" + value));
+        if (run.summary().isDecidedByPlan()) {
+            arguments.addAll(run.at().point().alone().arguments());
+        }
         return command.apply(arguments.build());
     }
 }

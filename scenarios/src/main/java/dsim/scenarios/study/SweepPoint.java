@@ -7,6 +7,7 @@ import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.trial.Journal;
+import dsim.scenarios.trial.PlanAlone;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 
@@ -16,8 +17,9 @@ import java.util.stream.Collectors;
  * @param values the varied values by path; empty if nothing is varied
  * @param scenario the scenario with these values
  * @param definition the resolved scenario as YAML; equal definitions give equal runs
+ * @param alone the plan that each seed also runs without random faults
  */
-public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario, String definition) {
+public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario, String definition, PlanAlone alone) {
 
     /** The mean of a metric at this point. */
     MeanInterval mean(String metric, Summary values) {

@@ -6,12 +6,10 @@ import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
-import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import java.io.Serializable;
-import java.util.List;
 
 /**
  * The effects of the faults of one run, as far as the verdict of many runs depends on them.
@@ -25,16 +23,12 @@ public record FaultEffects(
         boolean haveRandomFaultsMissed, boolean isStalled, boolean mayHideFailure, ImmutableList<String> idlePlanned)
         implements Serializable {
 
-    private static final Judged NO_DEADLINE = new Judged(0, "deadline");
-    private static final Judged NO_RECOVERY = new Judged(0, "missed deadline");
-    private static final Judged AMBIGUOUS_ID = new Judged(1, "ambiguous id");
-
     /**
      * The effects in a run.
      *
      * @param written the scenario before its random faults were drawn
      */
-    public static FaultEffects of(RunResult result, Scenario written) {
+    static FaultEffects of(RunResult result, Scenario written) {
         boolean haveMissed = written.chaos().isPresent()
                 && result.ledger().lines().stream()
                         .skip(written.faults().entries().size())
@@ -52,16 +46,12 @@ public record FaultEffects(
                         .collect(ImmutableList.toImmutableList()));
     }
 
-    /** A missing recovery is suspicious, unless the nodes are still cut off from each other at the end. */
     private static boolean mayHideFailure(RunResult result) {
-        List<Judged> open = result.verdicts().stream()
+        return result.verdicts().stream()
                 .filter(Verdict::isVacuous)
                 .flatMap(verdict -> verdict.judged().stream())
-                .toList();
-        return open.contains(AMBIGUOUS_ID)
-                || open.contains(NO_RECOVERY)
-                        && FaultPeriod.in(result.ledger()).stream()
-                                .noneMatch(fault -> fault.kind().cuts() && fault.isInForceAt(result.virtualNanos()));
+                .map(Judged::doubt)
+                .anyMatch(doubt -> doubt == Judged.Doubt.NO_RECOVERY || doubt == Judged.Doubt.AMBIGUOUS_ID);
     }
 
     /** Whether the run is vacuous, and a planned fault had to wait for the holder of a role, so that its checks may have lacked time. */
@@ -87,8 +77,11 @@ public record FaultEffects(
                 && result.verdicts().stream()
                         .filter(Verdict::isVacuous)
                         .allMatch(verdict -> verdict.judged()
-                                .filter(judged -> !judged.equals(NO_RECOVERY))
-                                .filter(judged -> isStorm ? judged.isVacuous() : judged.equals(NO_DEADLINE))
+                                .filter(judged -> switch (judged.doubt()) {
+                                    case NONE -> isStorm && judged.isVacuous();
+                                    case LATE_RECOVERY -> true;
+                                    case NO_RECOVERY, SEPARATED, AMBIGUOUS_ID -> false;
+                                })
                                 .isPresent());
     }
 
@@ -97,6 +90,11 @@ public record FaultEffects(
                 ? ""
                 : " at " + RunReport.time(fault.at().toNanos());
         return fault.text() + fault.when().map(when -> " when " + when.name()).orElse(time);
+    }
+
+    /** These effects, with the suspicion that a run of the plan alone has raised. */
+    FaultEffects and(RunResult plan) {
+        return new FaultEffects(haveRandomFaultsMissed, isStalled, mayHideFailure || mayHideFailure(plan), idlePlanned);
     }
 
     /** Whether it was bad luck if the run is vacuous. */

@@ -7,7 +7,6 @@ import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
-import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.Measured;
@@ -37,6 +36,7 @@ import java.util.stream.Stream;
  * @param warnings the warnings about programs and about checks that saw no fact
  * @param ignored the settings of programs that dsim has not simulated; empty if the run has passed
  * @param faults the effects of the faults
+ * @param withoutRandomFaults the checks through which the {@linkplain Judgement plan alone} has decided the outcome, if it has
  */
 public record RunSummary(
         Seed seed,
@@ -49,7 +49,8 @@ public record RunSummary(
         ImmutableSortedMap<String, Double> metrics,
         ImmutableList<String> warnings,
         ImmutableList<String> ignored,
-        FaultEffects faults)
+        FaultEffects faults,
+        ImmutableList<Failure> withoutRandomFaults)
         implements RunExecutor.JudgedRun {
 
     /**
@@ -60,8 +61,8 @@ public record RunSummary(
      */
     public record Failure(String check, String says) implements Serializable {}
 
-    /** Summarizes a run, given its scenario before the random faults were drawn. */
-    public static RunSummary of(RunResult result, Scenario written) {
+    public static RunSummary of(Judgement judgement) {
+        RunResult result = judgement.result();
         ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
         result.metrics().forEach((name, measured) -> put(metrics, name, measured));
         return new RunSummary(
@@ -75,7 +76,8 @@ public record RunSummary(
                 metrics.buildOrThrow(),
                 result.warnings(),
                 IgnoredSettings.in(result.sections()),
-                FaultEffects.of(result, written));
+                judgement.faults(),
+                judgement.withoutRandomFaults());
     }
 
     /** The settings that dsim has not simulated in some runs, each named once. */
@@ -85,10 +87,15 @@ public record RunSummary(
 
     @Override
     public RunOutcome countsAs() {
-        return RunOutcome.of(outcome, faults.isBadLuck());
+        return RunOutcome.of(outcome, faults.isBadLuck() && !isDecidedByPlan());
     }
 
-    private static ImmutableList<Failure> select(RunResult result, Predicate<Verdict> which) {
+    /** Whether it takes a run without the random faults to see the outcome. */
+    public boolean isDecidedByPlan() {
+        return !withoutRandomFaults.isEmpty();
+    }
+
+    static ImmutableList<Failure> select(RunResult result, Predicate<Verdict> which) {
         return result.verdicts().stream()
                 .filter(which)
                 .map(verdict -> new Failure(verdict.name(), RunReport.explanation(verdict)))
@@ -129,6 +136,10 @@ public record RunSummary(
                 .put("virtualNanos", virtualNanos)
                 .put("failed", json(failed))
                 .putAll(vacuous.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("vacuous", json(vacuous)))
+                .putAll(
+                        isDecidedByPlan()
+                                ? ImmutableMap.of("withoutRandomFaults", json(withoutRandomFaults))
+                                : ImmutableMap.of())
                 .put("metrics", metrics)
                 .putAll(warnings.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("warnings", warnings))
                 .putAll(faults.isStalled() ? ImmutableMap.of("withoutProgress", true) : ImmutableMap.of())
@@ -178,7 +189,8 @@ public record RunSummary(
                             json.get("randomFaultsMissed") instanceof Boolean missed && missed,
                             json.get("withoutProgress") instanceof Boolean stalled && stalled,
                             json.get("mayHideFailure") instanceof Boolean hides && hides,
-                            strings(json, "idleFaults")));
+                            strings(json, "idleFaults")),
+                    checks(json.get("withoutRandomFaults") instanceof List<?> ofPlan ? ofPlan : List.of()));
         } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
             throw new BrokenRecordException("invalid summary of a run: " + e.getMessage());
         }

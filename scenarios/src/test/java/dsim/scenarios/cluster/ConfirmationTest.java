@@ -12,6 +12,7 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.program.python.Interpreter;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.trial.RunSummary;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -69,7 +70,8 @@ class ConfirmationTest {
         Files.writeString(directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {a: {python: a.py}}}");
         ParseResult reading = new ScenarioReader(AlgorithmRegistry.ofClassPath())
                 .read("s.yaml", ResourceLoader.folder(directory), Overrides.none());
-        RunExecutor.Extract<RunSummary> summary = result -> RunSummary.of(result, result.scenario());
+        RunExecutor.Extract<RunSummary> summary =
+                result -> RunSummary.of(Judgement.ofSingleRun(result.scenario(), result));
         try (ClusterExecutor executor = new ClusterExecutor(new OneWorker(), directory, () -> false)) {
             return executor.run(
                             reading.orThrow(),

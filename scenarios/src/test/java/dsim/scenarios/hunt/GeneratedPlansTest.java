@@ -65,7 +65,7 @@ class GeneratedPlansTest {
         private String with(String crash) {
             return """
                 stop: {at: 35s}
-                network: {latency: 1ms}
+                network: {latency: 1ms..20ms}
                 nodes: {p: {run: bully, count: 4, params: {probe-every: %s, answer-within: 500ms}}}
                 faults: [%s, {%s, may-be-idle: true}]
                 expect: [{eventually: leader-agreed, %s}]
@@ -84,12 +84,12 @@ class GeneratedPlansTest {
                 .toList();
     }
 
-    /** The plans that get one verdict with every seed, if there are no random faults. */
-    private static List<Plan> plansThat(Status verdict) {
+    /** The plans that fail with any seed, if there are no random faults. */
+    private static List<Plan> failingPlans() {
         List<Plan> plans = plans().stream()
-                .filter(plan -> verdicts(plan.withRestart()).stream().allMatch(verdict::equals))
+                .filter(plan -> verdicts(plan.withRestart()).contains(Status.FAIL))
                 .toList();
-        assertTrue(plans.size() >= PLANS / 4, "only " + plans.size() + " plans " + verdict);
+        assertTrue(plans.size() >= PLANS / 4, "only " + plans.size() + " plans fail");
         return plans;
     }
 
@@ -108,24 +108,28 @@ class GeneratedPlansTest {
     }
 
     @Test
-    void aDeadlineThatIsMissedWithEverySeedFailsAHuntWithAStorm() throws IOException {
-        for (Plan plan : plansThat(Status.FAIL)) {
+    void aDeadlineThatIsMissedWithAnySeedFailsAHuntWithAStorm() throws IOException {
+        for (Plan plan : failingPlans()) {
             assertFails(plan.withRestart(), "hunt --storm --no-shrink");
         }
     }
 
     @Test
     void duplicatesTurnNoFailureIntoAPass() throws IOException {
-        for (Plan plan : plansThat(Status.FAIL)) {
+        for (Plan plan : failingPlans()) {
             assertFails(plan.withRestart() + plan.storm("duplicate"), "sweep");
         }
     }
 
     @Test
     void duplicatesTurnNoPassIntoAFailure() {
-        for (Plan plan : plansThat(Status.PASS)) {
+        for (Plan plan : plans()) {
             String yaml = plan.withRestart() + plan.storm("duplicate");
-            verdicts(yaml).forEach(verdict -> assertNotEquals(Status.FAIL, verdict, yaml));
+            List<Status> alone = verdicts(plan.withRestart());
+            List<Status> drawn = verdicts(yaml);
+            for (int i = 0; i < SEEDS; i++) {
+                assertNotEquals(List.of(Status.PASS, Status.FAIL), List.of(alone.get(i), drawn.get(i)), yaml);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.LocalExecutor;
+import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.yaml.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,14 @@ class KnownBugsTest {
     }
 
     private static Optional<Seed> firstFailing(ParseResult scenario, long from, long seeds) {
-        SeedSearch search = new SeedSearch(
-                new Hunt(scenario.orThrow(), scenario.definition().orElseThrow(), Seed.of(from), seeds, true, false));
+        SeedSearch search = new SeedSearch(new Hunt(
+                scenario.orThrow(),
+                scenario.definition().orElseThrow(),
+                PlanAlone.of(scenario),
+                Seed.of(from),
+                seeds,
+                true,
+                false));
         search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
         return search.result().firstFailing();
     }

@@ -156,7 +156,7 @@ class RandomBesidePlannedTest {
         {at: 5s, partition: {of: p, into: 2}}                | at: 1s, for: 14s, pause: p1                              | within: 5s                  | VACUOUS |
         {at: 3s, crash: p4}, {at: 4s, for: 10ms, pause: p1}  | at: 2s, for: 6s, pause: [p2, p3]                         | within: 1ms, after: crash   | FAIL    | 8001
         {at: 5s, loss: {between: [p, p], p: 100%}}           | at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}   | after: start                | VACUOUS |
-        {at: 9s, for: 9s, crash: p4}                         | at: 8s, for: 1.1s, crash: p1                             | within: 1s, after: restart  | VACUOUS |
+        {at: 9s, for: 9s, crash: p4}                         | at: 8s, for: 1.1s, crash: p1                             | within: 1s, after: restart  | PASS    |
         {at: 5s, for: 9.99s, partition: {of: p, into: 2}}    | at: 1s, for: 14s, duplicate: {between: [p, p], p: 50%}   | within: 5ms                 | VACUOUS |
         """)
     void beginsADeadlineAtItsEventOrAfterTheRandomFaults(

@@ -9,12 +9,14 @@ import com.google.common.collect.Maps;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.Outcomes;
+import dsim.scenarios.trial.PlanAlone;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -37,17 +39,21 @@ class ShippedStormsTest {
 
     private static final int NODES_MAX = 20;
 
-    private static Scenario stormed(String name, String... set) {
+    private static ParseResult stormed(String name, String... set) {
         Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.empty(), ImmutableMap.of())
                 .withSet("chaos.storm=true");
-        return new ScenarioReader(REGISTRY)
-                .read(name + ".yaml", REGISTRY.scenarios(), overrides)
-                .orThrow();
+        return new ScenarioReader(REGISTRY).read(name + ".yaml", REGISTRY.scenarios(), overrides);
     }
 
-    private static Hunt.Result hunt(Scenario scenario, boolean isSearch) {
-        SeedSearch search =
-                new SeedSearch(new Hunt(scenario, "", Seed.of(1), isSearch ? SEEDS_OF_SEARCH : SEEDS, isSearch, false));
+    private static Hunt.Result hunt(ParseResult reading, boolean isSearch) {
+        SeedSearch search = new SeedSearch(new Hunt(
+                reading.orThrow(),
+                "",
+                PlanAlone.of(reading),
+                Seed.of(1),
+                isSearch ? SEEDS_OF_SEARCH : SEEDS,
+                isSearch,
+                false));
         search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
         return search.result();
     }
@@ -62,10 +68,11 @@ class ShippedStormsTest {
         Map<String, Status> verdicts = new TreeMap<>();
 
         for (String name : REGISTRY.scenarios().names()) {
-            Scenario scenario = stormed(name);
+            ParseResult reading = stormed(name);
+            Scenario scenario = reading.orThrow();
             if (!name.matches(".*-bug-.*|torrent-.*|file-.*")
                     && scenario.groups().stream().mapToInt(Group::size).sum() <= NODES_MAX) {
-                Hunt.Result result = hunt(scenario, false);
+                Hunt.Result result = hunt(reading, false);
                 verdicts.put(
                         name,
                         result.failures().isEmpty() && scenario.claims().isEmpty()
@@ -83,10 +90,10 @@ class ShippedStormsTest {
     @ParameterizedTest
     @MethodSource("exercises")
     void failsAnExerciseOnlyWithItsBug(String name) {
-        Scenario wrong = stormed(name);
-        Scenario mended = stormed(
+        ParseResult wrong = stormed(name);
+        ParseResult mended = stormed(
                 name,
-                wrong.groups().stream()
+                wrong.orThrow().groups().stream()
                         .filter(group -> !group.runs().matches("time-server|gossip-seed"))
                         .map(group -> "nodes." + group.name() + ".params.bug=none")
                         .toArray(String[]::new));

@@ -19,6 +19,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.Outcomes;
+import dsim.scenarios.trial.PlanAlone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,8 @@ class StormTest {
     }
 
     private static Hunt.Result hunt(String yaml) {
-        SeedSearch search = new SeedSearch(new Hunt(Scenario.parse(yaml), yaml, Seed.of(1), 20, true, false));
+        SeedSearch search =
+                new SeedSearch(new Hunt(Scenario.parse(yaml), yaml, PlanAlone.NONE, Seed.of(1), 20, true, false));
         search.run(new LocalExecutor(1, event -> {}), () -> false, () -> {});
         return search.result();
     }

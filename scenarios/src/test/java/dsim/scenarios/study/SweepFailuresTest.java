@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.RunSummary;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class SweepFailuresTest {
             faults: [{at: 3s, crash: leader}]
             expect: [{finally: leader-agreed}]
             """);
-        RunSummary run = RunSummary.of(ScenarioRun.evaluate(scenario), scenario);
+        RunSummary run = RunSummary.of(Judgement.ofSingleRun(scenario, ScenarioRun.evaluate(scenario)));
 
         assertTrue(SweepFailures.explanation(scenario, run).toString().contains("probe-every"));
     }

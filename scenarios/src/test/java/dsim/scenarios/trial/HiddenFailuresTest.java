@@ -24,6 +24,8 @@ class HiddenFailuresTest {
         no-repeat | at: 21s, crash: p1                   | 5
         none      | at: 21s, crash: p1                   | 0
         none      | at: 15s, partition: {of: p, into: 2} | 0
+            no-repeat | at: 1s, for: 30s, partition: {of: p, into: 2}}, {at: 4s, heal: all | 1
+            none      | at: 1s, for: 30s, partition: {of: p, into: 2}}, {at: 4s, heal: all | 0
         """)
     void aPlannedFaultHidesNoMissingRecovery(String bug, String planned, int exitCode) throws IOException {
         lab.write("s.yaml", """

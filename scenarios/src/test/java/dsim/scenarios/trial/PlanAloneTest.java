@@ -62,10 +62,14 @@ class PlanAloneTest {
     }
 
     @Test
-    void addsNoRunToTheStatistics() throws BrokenRecordException {
+    void countsAFailureOfThePlanAsAFailingSeed() throws BrokenRecordException {
         Map<?, ?> report = json(1, "hunt s.yaml --seeds 1..3");
 
-        assertEquals("0 of 3", report.get("failed") + " of " + report.get("seeds"));
+        assertEquals("3 of 3", report.get("failed") + " of " + report.get("seeds"));
+        assertFalse(((List<?>) Objects.requireNonNull(report.get("story"))).isEmpty());
+        assertFalse(String.valueOf(report.get("smallest")).contains("random"));
+        json(1, "run hunt-s-1.yaml");
+        json(0, "run hunt-s-1.yaml --set nodes.p.params.probe-every=1s --set nodes.p.count=4");
     }
 
     @Test

@@ -1,10 +1,14 @@
 package dsim.fault.plan;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
+import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +33,7 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
         return of(run.lines().stream().filter(line -> line.armedAtNanos().isPresent()));
     }
 
-    /** The periods that faults have if none of them waits. Their nodes are unknown, so any restart is expected to end a crash. */
+    /** The periods that faults have if none of them waits. Their nodes are unknown, so any restart ends a crash without a duration. */
     public static List<FaultPeriod> expectedIn(FaultSchedule schedule) {
         return of(schedule.entries().stream()
                 .map(fault -> new FaultReport.Line(fault, OptionalLong.empty(), OptionalLong.empty(), 1, "")));
@@ -50,17 +54,50 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
 
     /** A crash is over only when all its nodes have restarted. */
     private static long end(FaultReport.Line fault, List<FaultReport.Line> later) {
+        FaultKind kind = fault.entry().fault().kind();
+        long latest = kind.mayLast() ? latestEnd(fault.entry(), begin(fault), FaultSchedule.none()) : begin(fault);
         Set<Address> down = new HashSet<>(fault.nodes());
         for (FaultReport.Line ending :
-                Iterables.filter(later, each -> Holds.mayEnd(each.entry().fault(), fault.entry()))) {
+                Iterables.filter(later, each -> Holds.undoes(each.entry().fault(), kind))) {
             ending.nodes().forEach(down::remove);
-            if (down.isEmpty()) {
-                return begin(ending);
+            boolean isOver = fault.nodes().isEmpty()
+                    ? latest == NEVER
+                            || certainlyEnds(
+                                    ending.entry().fault(), fault.entry().fault())
+                    : down.isEmpty();
+            if (isOver) {
+                return Math.min(latest, begin(ending));
             }
         }
-        return fault.entry().fault().kind().mayLast()
-                ? latestEnd(fault.entry(), begin(fault), FaultSchedule.none())
-                : begin(fault);
+        return latest;
+    }
+
+    /** Whether the scenario itself shows that a heal or a restart ends the whole of a fault. */
+    private static boolean certainlyEnds(Fault ending, Fault fault) {
+        return Holds.undoes(ending, fault.kind())
+                && (fault.kind().cuts()
+                        || ((Fault.OfNodes) ending).nodes() instanceof Target.Nodes restarted
+                                && ((Fault.OfNodes) fault).nodes() instanceof Target.Nodes crashed
+                                && restarted.addresses().containsAll(crashed.addresses()));
+    }
+
+    /** The time at which all faults are over. Unlike {@link FaultSchedule#end}, it ignores a duration that a heal or a restart cuts short. */
+    public static Duration calmOf(FaultSchedule schedule) {
+        List<FaultSchedule.Entry> fixed = schedule.entries().stream()
+                .filter(fault -> !fault.isRandom()
+                        && fault.when().isEmpty()
+                        && fault.waitForSend().isZero())
+                .toList();
+        List<FaultSchedule.Entry> endings =
+                fixed.stream().filter(fault -> !fault.fault().kind().mayLast()).toList();
+        List<FaultSchedule.Entry> ended = fixed.stream()
+                .filter(fault -> endings.stream()
+                        .anyMatch(ending ->
+                                ending.at().compareTo(fault.at()) > 0 && certainlyEnds(ending.fault(), fault.fault())))
+                .toList();
+        return new FaultSchedule(
+                        ImmutableList.copyOf(Iterables.filter(schedule.entries(), fault -> !ended.contains(fault))))
+                .end();
     }
 
     /** The time by which a fault is certainly over, through its duration or a heal that neither a condition nor a random fault can delay. */

@@ -61,8 +61,11 @@ public final class Holds {
 
     /** Whether a restart or a heal is of the kind that ends a fault which has no duration of its own. */
     public static boolean mayEnd(Fault ending, FaultSchedule.Entry fault) {
-        FaultKind kind = fault.fault().kind();
-        return fault.lasting().isEmpty()
-                && (ending instanceof Fault.Restart && kind.takesDown() || ending instanceof Fault.Heal && kind.cuts());
+        return fault.lasting().isEmpty() && undoes(ending, fault.fault().kind());
+    }
+
+    /** Whether a fault is a restart or a heal that ends faults of this kind, even before their duration is over. */
+    static boolean undoes(Fault ending, FaultKind kind) {
+        return ending instanceof Fault.Restart && kind.takesDown() || ending instanceof Fault.Heal && kind.cuts();
     }
 }

@@ -91,7 +91,9 @@ final class LeaderChecks {
 
         @Override
         public Optional<Judged> judged() {
-            return doubt().isPresent() ? Optional.of(new Judged(1, "ambiguous id")) : agreed.judged();
+            return doubt().isPresent()
+                    ? Optional.of(new Judged(1, "ambiguous id", ImmutableList.of(), Judged.Doubt.AMBIGUOUS_ID))
+                    : agreed.judged();
         }
 
         @Override
