@@ -5,6 +5,7 @@ import dsim.live.control.Contacts;
 import dsim.live.control.Conversation;
 import dsim.live.control.HostControl;
 import dsim.live.control.Script;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Future;
@@ -130,5 +131,10 @@ final class Control implements HostControl<Input.Planned> {
     @Override
     public ImmutableList<Conversation> conversations() {
         return sockets.conversations.all();
+    }
+
+    @Override
+    public Duration longestDelay() {
+        return sockets.longestDelay();
     }
 }

@@ -31,6 +31,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -275,6 +276,10 @@ final class Sockets implements IoDriver {
         }
     }
 
+    Duration longestDelay() {
+        return timers.longestDelay();
+    }
+
     boolean hasTimers() {
         return !timers.isEmpty();
     }
@@ -291,6 +296,7 @@ final class Sockets implements IoDriver {
         if (isOver) {
             return;
         }
+        timers.onStep();
         try {
             step.accept(nanos());
         } catch (LiveTrace.SinkFailure failure) {

@@ -1,6 +1,7 @@
 package dsim.live;
 
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -9,8 +10,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The timers of all nodes, ordered by due time, then by the order in which they were set. */
+/**
+ * The timers of all nodes, ordered by due time, then by the order in which they were set.
+ *
+ * <p>All nodes share one thread, which may fall behind. A node must not time out on an answer that is waiting in its socket, or on a
+ * request that is waiting in its peer's socket. So the event loop first reads the sockets until a turn finds nothing, and only then do the
+ * due timers fire.
+ */
 final class TimerQueue {
+
+    /** Due timers wait for at most this many turns of the event loop, so that a flood of input cannot starve them. */
+    private static final int TURNS_MAX = 8;
 
     private record Entry(long dueNanos, long order, LiveNode node, long number) implements Comparable<Entry> {
         @Override
@@ -34,6 +44,9 @@ final class TimerQueue {
     private final TreeSet<Entry> entries = new TreeSet<>();
     private final Map<Key, Entry> byKey = new HashMap<>();
     private long set;
+    private long steps;
+    private long longestDelayNanos;
+    private boolean isAwake;
     private long wakeAt = Long.MAX_VALUE;
     private @Nullable Future<?> wake;
 
@@ -61,8 +74,18 @@ final class TimerQueue {
         return entries.isEmpty();
     }
 
+    /** Notes that the host has found something to do in the present turn of the event loop. */
+    void onStep() {
+        steps++;
+    }
+
+    /** The longest time by which a timer was handled after it was due. */
+    Duration longestDelay() {
+        return Duration.ofNanos(longestDelayNanos);
+    }
+
     private void scheduleWake() {
-        if (!entries.isEmpty() && entries.first().dueNanos() < wakeAt) {
+        if (!isAwake && !entries.isEmpty() && entries.first().dueNanos() < wakeAt) {
             if (wake != null) {
                 wake.cancel(false);
             }
@@ -71,15 +94,34 @@ final class TimerQueue {
         }
     }
 
-    /** Fires the timers that are due at the beginning, so that a timer that is always set again without delay blocks nothing. */
     private void wake() {
-        wakeAt = Long.MAX_VALUE;
-        long now = nanos.getAsLong();
-        while (!entries.isEmpty() && entries.first().dueNanos() <= now) {
+        isAwake = true;
+        fireAfterReading(nanos.getAsLong(), TURNS_MAX);
+    }
+
+    /** A scheduled task runs only in the next turn of the event loop, and each turn begins by reading the sockets. */
+    private void fireAfterReading(long wokenAt, int turnsLeft) {
+        long stepsBefore = steps;
+        Runnable afterReading = () -> {
+            if (steps > stepsBefore && turnsLeft > 1) {
+                fireAfterReading(wokenAt, turnsLeft - 1);
+            } else {
+                fire(wokenAt);
+            }
+        };
+        wake = loop.schedule(afterReading, 0, TimeUnit.NANOSECONDS);
+    }
+
+    /** Fires only the timers that were due on waking, so that a timer that is always set again without delay blocks nothing. */
+    private void fire(long wokenAt) {
+        longestDelayNanos = Math.max(longestDelayNanos, nanos.getAsLong() - wakeAt);
+        while (!entries.isEmpty() && entries.first().dueNanos() <= wokenAt) {
             Entry entry = entries.pollFirst();
             byKey.remove(new Key(entry.node(), entry.number()));
             handler.fire(entry.node(), entry.number());
         }
+        isAwake = false;
+        wakeAt = Long.MAX_VALUE;
         scheduleWake();
     }
 }

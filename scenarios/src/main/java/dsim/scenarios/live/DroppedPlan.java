@@ -6,7 +6,6 @@ import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.fault.FaultSchedule;
-import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -107,9 +106,7 @@ final class DroppedPlan {
         Predicate<RunResult> passes =
                 isTested.and(run -> run.verdicts().get(check).holds());
         if (!verdict.holds()) {
-            ExpectationSpec claim = live.scenario().claims().get(check);
-            boolean isViolation = claim instanceof ExpectationSpec.Always || claim instanceof ExpectationSpec.History;
-            return !isViolation && onlyWithPlan(passes);
+            return !UntestedChecks.isOfSafety(live, check) && onlyWithPlan(passes);
         }
         return UntestedChecks.isUnknownMetric(live, check)
                 || (UntestedChecks.hasSeenNothing(verdict)
@@ -133,17 +130,8 @@ final class DroppedPlan {
 
     /** A vacuous check may lack something else than the plan, such as a second node, so its own advice stays. */
     private static Verdict untested(Verdict verdict) {
-        Verdict vacuous = verdict.holds()
-                ? verdict
-                : new Verdict(
-                        verdict.name(),
-                        true,
-                        0,
-                        verdict.atNanos(),
-                        verdict.node(),
-                        verdict.explanation(),
-                        Optional.empty());
-        return vacuous.advising(
-                ADVICE + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice()));
+        return UntestedChecks.withoutFailure(verdict)
+                .advising(ADVICE
+                        + (verdict.advice().isEmpty() ? "" : ". If it is vacuous there too: " + verdict.advice()));
     }
 }

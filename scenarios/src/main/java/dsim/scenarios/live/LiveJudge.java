@@ -23,6 +23,7 @@ import dsim.scenarios.run.ScenarioRun;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
@@ -75,7 +76,7 @@ final class LiveJudge {
         }
     }
 
-    LiveResult result(LiveSummary end) {
+    LiveResult result(LiveSummary end, Optional<HostFindings> findings) {
         FaultReport faults =
                 new FaultReport(IntStream.range(0, script().faults().size())
                         .mapToObj(this::effect)
@@ -85,7 +86,7 @@ final class LiveJudge {
                 faults,
                 firstRandomFault,
                 end.failures().stream().findFirst().map(LiveJudge::abort));
-        return new LiveResult(excused(result), end);
+        return new LiveResult(excused(result), end, findings);
     }
 
     private RunResult excused(RunResult result) {

@@ -215,7 +215,7 @@ public record LiveReplayRun(
                 lasted = JsonReader.number(end.get(), "at", Long.MAX_VALUE);
             }
             LiveSummary ended = replay.summary(why, Duration.ofNanos(lasted));
-            LiveResult result = judge.result(ended);
+            LiveResult result = judge.result(ended, findings());
             Optional<String> brokenOff = end.isPresent() ? Optional.empty() : Optional.of(lines.brokenOff());
             return new LiveReplayRun(
                     recording,
@@ -228,6 +228,12 @@ public record LiveReplayRun(
                     isModified,
                     difference,
                     brokenOff);
+        }
+
+        private Optional<HostFindings> findings() throws BrokenRecordException {
+            return end.isPresent() && end.get().get("host") instanceof Map<?, ?> host
+                    ? Optional.of(HostFindings.parse(host))
+                    : Optional.empty();
         }
 
         /** A different step tells more than these errors, so it is reported in their place. */

@@ -6,8 +6,6 @@ import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.document.Answer;
-import dsim.document.Document;
 import dsim.live.control.Contacts;
 import dsim.live.control.HostControl;
 import dsim.scenarios.model.Group;
@@ -23,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 
-/** Tells the user of a live command whom it has reached and what its observer warns of, during the run and in the report. */
+/** Tells the user of a live command whom it has reached and what its observer warns of, while the run lasts. */
 public final class PeerWatch implements TraceSink {
 
     private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -76,7 +74,8 @@ public final class PeerWatch implements TraceSink {
         });
     }
 
-    private boolean hasLasted() {
+    /** Whether peers have been unreachable for long enough to deserve advice. */
+    public boolean hasLasted() {
         return troubledLooks >= LASTING_LOOKS;
     }
 
@@ -90,15 +89,6 @@ public final class PeerWatch implements TraceSink {
         }
     }
 
-    /** Adds the state at the end of the run to a report. If a run has failed before it knew a peer, its failure says enough. */
-    public Document addTo(Document report, long endNanos) {
-        Optional<Reach> reach = reach(endNanos);
-        ImmutableList<String> sentences = sentences(
-                reach.filter(it -> it.known() > 0 || observer.failure().isEmpty()));
-        Document counted = reach.map(it -> report.with(it.facts())).orElse(report);
-        return sentences.isEmpty() ? counted : counted.with(new Answer(sentences, ImmutableList.of()));
-    }
-
     private ImmutableList<String> sentences(Optional<Reach> reach) {
         return ImmutableList.<String>builder()
                 .addAll(reach.map(it ->
@@ -109,7 +99,7 @@ public final class PeerWatch implements TraceSink {
     }
 
     /** The state at a time since the run began; empty if the command runs no peer. */
-    Optional<Reach> reach(long now) {
+    public Optional<Reach> reach(long now) {
         return observer.peers().map(peers -> reach(peers, now));
     }
 

@@ -1,6 +1,8 @@
 package dsim.scenarios.live;
 
+import com.google.common.base.Enums;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
@@ -8,8 +10,13 @@ import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Numbers;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * Whom a live peer has reached, and whether anybody has reached it. Nodes of the same run do not count as peers.
@@ -23,7 +30,7 @@ import java.util.List;
  * @param arePeersLocal whether all known peers are on this machine, where no firewall or router is in the way
  * @param listen where the first node listens; port 0 if it only connects
  */
-record Reach(
+public record Reach(
         int known,
         int reached,
         ImmutableMultiset<DisconnectReason> failures,
@@ -124,5 +131,54 @@ record Reach(
                 new Fact("reached", "", reached),
                 new Fact("failed", "", failures.size() + silent),
                 new Fact("wasReached", "", wasReached));
+    }
+
+    /** All components, for a recording. */
+    ImmutableMap<String, Object> json() {
+        Map<String, Integer> byReason = new LinkedHashMap<>();
+        failures.forEachEntry((reason, count) -> byReason.put(reason.name(), count));
+        return ImmutableMap.of(
+                "known",
+                known,
+                "reached",
+                reached,
+                "failures",
+                byReason,
+                "silent",
+                silent,
+                "wasReached",
+                wasReached,
+                "isOverdue",
+                isOverdue,
+                "arePeersLocal",
+                arePeersLocal,
+                "listen",
+                listen.toString());
+    }
+
+    static Reach parse(Map<?, ?> json) throws BrokenRecordException {
+        ImmutableMultiset.Builder<DisconnectReason> failures = ImmutableMultiset.builder();
+        if (json.get("failures") instanceof Map<?, ?> byReason) {
+            for (Object reason : byReason.keySet()) {
+                failures.addCopies(
+                        Enums.getIfPresent(DisconnectReason.class, reason.toString())
+                                .toJavaUtil()
+                                .orElseThrow(() -> new BrokenRecordException("unknown reason '" + reason + "'")),
+                        count(byReason, reason.toString()));
+            }
+        }
+        return new Reach(
+                count(json, "known"),
+                count(json, "reached"),
+                failures.build(),
+                count(json, "silent"),
+                Objects.equals(json.get("wasReached"), true),
+                Objects.equals(json.get("isOverdue"), true),
+                Objects.equals(json.get("arePeersLocal"), true),
+                StepJson.address(JsonReader.text(json, "listen")));
+    }
+
+    private static int count(Map<?, ?> json, String name) throws BrokenRecordException {
+        return (int) JsonReader.number(json, name, Integer.MAX_VALUE);
     }
 }

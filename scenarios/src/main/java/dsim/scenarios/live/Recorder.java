@@ -30,6 +30,7 @@ public final class Recorder implements StepSink, Closeable {
     private final OutputStream out;
     private final LineHash hash = new LineHash();
     private ImmutableMap<String, String> options = ImmutableMap.of();
+    private ScenarioChanges changes = ScenarioChanges.NONE;
     private long bytes;
     private long steps;
     private boolean hasFailed;
@@ -56,13 +57,14 @@ public final class Recorder implements StepSink, Closeable {
     /** Writes the header. */
     void begin(String version, Scenario scenario, LivePlan plan, ImmutableMap<String, Address> addresses) {
         Recording recording = new Recording(
-                Origin.of(new Build(version, fingerprint), scenario), plan, addresses, Optional.of(options));
+                Origin.of(new Build(version, fingerprint), scenario), plan, addresses, Optional.of(options), changes);
         write(JsonPrinter.line(recording.json()));
     }
 
-    /** Sets the {@linkplain Recording#options options} for the header, before the run begins. */
-    public void options(ImmutableMap<String, String> ofMode) {
+    /** Sets the {@linkplain Recording#options options} and the changes for the header, before the run begins. */
+    public void describe(ImmutableMap<String, String> ofMode, ScenarioChanges ofScenario) {
         options = ofMode;
+        changes = ofScenario;
     }
 
     @Override
@@ -77,10 +79,16 @@ public final class Recorder implements StepSink, Closeable {
     void end(LiveResult result) {
         if (stopped.isEmpty()) {
             String last = JsonPrinter.line(ImmutableMap.of(
-                    "ended", result.end().reason().name(),
-                    "at", result.end().duration().toNanos(),
-                    "steps", steps,
-                    "digest", result.run().digest()));
+                    "ended",
+                    result.end().reason().name(),
+                    "at",
+                    result.end().duration().toNanos(),
+                    "steps",
+                    steps,
+                    "host",
+                    result.findings().orElseThrow().json(),
+                    "digest",
+                    result.run().digest()));
             hash.add(last);
             write(hash.signed(last));
         }
@@ -107,9 +115,14 @@ public final class Recorder implements StepSink, Closeable {
         return hasFailed;
     }
 
+    /** Whether the recording lacks the end of the run, because the file has reached its size limit. */
+    public boolean hasReachedLimit() {
+        return stopped.isPresent() && !hasFailed;
+    }
+
     /** Whether not even the header could be written. Such a file is removed. */
     public boolean isLost() {
-        return hasFailed && bytes == 0;
+        return stopped.isPresent() && bytes == 0;
     }
 
     /** The result, as a sentence without a full stop. */

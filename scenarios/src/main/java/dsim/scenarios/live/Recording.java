@@ -21,12 +21,14 @@ import java.util.Optional;
  * @param plan the run
  * @param addresses the addresses of the nodes by their names
  * @param options the options of the live mode that are no parameters of its algorithm, in YAML; empty before release 0.3.0
+ * @param changes how the command has changed the scenario; none before release 0.10.0
  */
 public record Recording(
         Origin origin,
         LivePlan plan,
         ImmutableMap<String, Address> addresses,
-        Optional<ImmutableMap<String, String>> options) {
+        Optional<ImmutableMap<String, String>> options,
+        ScenarioChanges changes) {
 
     private static final String FORMAT = "recording";
     private static final String AS_PLANNED = "asPlanned";
@@ -41,6 +43,7 @@ public record Recording(
                 .put("definition", plan.definition())
                 .put("nodes", Maps.transformValues(addresses, Address::toString))
                 .put("options", options.orElse(ImmutableMap.of()))
+                .put("changes", changes.json())
                 .putAll(plan.isAsPlanned() ? ImmutableMap.of(AS_PLANNED, true) : ImmutableMap.of())
                 .buildOrThrow();
     }
@@ -78,6 +81,9 @@ public record Recording(
                         ImmutableMap.of(),
                         Objects.equals(object.get(AS_PLANNED), true)),
                 addresses.buildOrThrow(),
-                options(object));
+                options(object),
+                object.get("changes") instanceof Map<?, ?> changes
+                        ? ScenarioChanges.parse(changes)
+                        : ScenarioChanges.NONE);
     }
 }

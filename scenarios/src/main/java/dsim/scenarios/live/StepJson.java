@@ -27,10 +27,11 @@ import java.util.Optional;
  * <ul>
  *   <li>the first line: {@code recording} (the version of the format, which is 3), {@code dsim} (the release), {@code build},
  *       {@code revisions}, {@code scenario}, {@code definition} (the scenario as {@code check --resolved} prints it), {@code nodes} (the
- *       addresses of the nodes), and {@code asPlanned} if the run had {@code --as-planned}
+ *       addresses of the nodes), {@code options}, {@link ScenarioChanges changes}, and {@code asPlanned} and {@code withNetwork} if they are true
  *   <li>a step: {@code node}, {@code at} (nanoseconds since the start), {@code input}, {@code clock} (the time of day, if the actor has
  *       read it), {@code does} (a description of what the actor did)
- *   <li>the last line: {@code ended} (why the run ended), {@code at}, {@code steps}, {@code digest}, {@code sha256} (the hash of all lines)
+ *   <li>the last line: {@code ended} (why the run ended), {@code at}, {@code steps}, {@link HostFindings host}, {@code digest},
+ *       {@code sha256} (the hash of all lines)
  * </ul>
  *
  * <p>The other fields of a step depend on its {@code input}:

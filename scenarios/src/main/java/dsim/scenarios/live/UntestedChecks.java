@@ -10,6 +10,7 @@ import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 
@@ -51,6 +52,36 @@ public final class UntestedChecks {
             }
         }
         return with(result, result.outcome(), ImmutableList.copyOf(verdicts));
+    }
+
+    /** The result of a truncated recording. A violation stands, but a check that waits for something may have passed later. */
+    static RunResult ofBeginning(RunResult result) {
+        return excuse(
+                result,
+                check -> result.verdicts().get(check).isVacuous() || !isOfSafety(result, check),
+                verdict -> withoutFailure(verdict).advising(""));
+    }
+
+    /** Whether nothing that happens later can repair a failure of a check. This includes the exception of an actor. */
+    static boolean isOfSafety(RunResult result, int check) {
+        List<ExpectationSpec> claims = result.scenario().claims();
+        return check >= claims.size()
+                || claims.get(check) instanceof ExpectationSpec.Always
+                || claims.get(check) instanceof ExpectationSpec.History;
+    }
+
+    /** Turns a failed verdict into a vacuous verdict. */
+    static Verdict withoutFailure(Verdict verdict) {
+        return verdict.holds()
+                ? verdict
+                : new Verdict(
+                        verdict.name(),
+                        true,
+                        0,
+                        verdict.atNanos(),
+                        verdict.node(),
+                        verdict.explanation(),
+                        Optional.empty());
     }
 
     /** Whether a run has checks, and all of them are vacuous. */

@@ -1,6 +1,7 @@
 package dsim.live.control;
 
 import com.google.common.collect.ImmutableList;
+import java.time.Duration;
 
 /**
  * Access to a live host between the steps of its nodes. While the host runs, call these methods only on its thread.
@@ -17,6 +18,9 @@ public interface HostControl<P> {
 
     /** Carries out a planned step. Call this in a task; all steps of one task have the same time, which is returned. */
     long carryOut(String node, P step);
+
+    /** The longest time by which the host has been late for a timer. */
+    Duration longestDelay();
 
     Contacts contacts();
 

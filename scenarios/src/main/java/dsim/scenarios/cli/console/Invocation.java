@@ -3,6 +3,7 @@ package dsim.scenarios.cli.console;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Command;
+import dsim.document.Document;
 
 /**
  * The way in which the program was started, used to print commands that the user can copy.
@@ -52,5 +53,14 @@ public record Invocation(ImmutableList<String> program, boolean isMaven, Immutab
                 .addAll(program)
                 .addAll(isMaven ? ImmutableList.of("-Dexec.args=" + new Command(all)) : all)
                 .build());
+    }
+
+    /** An algorithm suggests commands that begin with {@code dsim}. Replaces that word by the way in which the user starts dsim. */
+    public Document inSuggestionsOf(Document report) {
+        return report.withNext(report.next().stream()
+                .map(command -> command.words().indexOf("dsim") == 0
+                        ? with(command.words().subList(1, command.words().size()))
+                        : command)
+                .toList());
     }
 }

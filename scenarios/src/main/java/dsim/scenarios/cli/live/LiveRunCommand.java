@@ -12,6 +12,7 @@ import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.live.LivePlan;
+import dsim.scenarios.live.ScenarioChanges;
 import dsim.scenarios.live.UnsupportedFaults;
 import dsim.scenarios.live.WarmUp;
 import dsim.scenarios.model.Scenario;
@@ -78,11 +79,11 @@ public final class LiveRunCommand implements Callable<Integer> {
                 && UnsupportedFaults.in(reading).isEmpty()) {
             session.suggest(console.call().with(argumentsAsPlanned()));
         }
-        return session.overrides(OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()))
-                .note(ignored(scenario))
-                .setAside(reading.setAside())
-                .usersChecksWithout(unchecked)
-                .run(plan, atMost);
+        ScenarioChanges changes = new ScenarioChanges(
+                OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()),
+                unchecked,
+                reading.setAside());
+        return session.ofUsersScenario(changes).note(ignored(scenario)).run(plan, atMost);
     }
 
     private LivePlan asPlanned(ParseResult reading) {

@@ -12,9 +12,8 @@ import dsim.algorithm.advice.AdvisingObserver;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Facts.Fact;
+import dsim.document.SpaceTime;
 import dsim.live.EndpointException;
-import dsim.live.LiveSummary;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
@@ -29,17 +28,16 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.live.Misunderstandings.Alternatives;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.compile.SetAside;
-import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.live.HostFindings;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveResult;
 import dsim.scenarios.live.LiveRun;
+import dsim.scenarios.live.LiveRunReport;
 import dsim.scenarios.live.PeerWatch;
 import dsim.scenarios.live.Recorder;
+import dsim.scenarios.live.ScenarioChanges;
 import dsim.scenarios.live.ThisMachine;
-import dsim.scenarios.live.UntestedChecks;
-import dsim.scenarios.run.RunReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,14 +57,13 @@ final class LiveSession {
     private final Console console;
     private final LiveOptions options;
     private final ReportOptions files;
-    private ImmutableList<Fact> overrides = ImmutableList.of();
+    private ScenarioChanges changes = ScenarioChanges.NONE;
     private Optional<String> note = Optional.empty();
     private Alternatives alternatives = Alternatives.NONE;
     private ImmutableList<Address> endpoints = ImmutableList.of();
     private Supplier<Optional<Command>> partner = Optional::empty;
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
-    private ImmutableList<String> unchecked = ImmutableList.of();
-    private SetAside setAside = SetAside.NONE;
+
     private boolean hasUsersChecks;
     private Optional<Command> next = Optional.empty();
     private LiveObserver observer = event -> {};
@@ -82,12 +79,6 @@ final class LiveSession {
         this.console = console;
         this.options = options;
         this.files = files;
-    }
-
-    /** Sets the values that override the scenario file. */
-    LiveSession overrides(ImmutableList<Fact> values) {
-        overrides = values;
-        return this;
     }
 
     /** Sets a sentence to be printed before the run. */
@@ -115,16 +106,10 @@ final class LiveSession {
         return this;
     }
 
-    /** States that the checks are from the user's scenario and not from the command, and names the checks that were left out. */
-    LiveSession usersChecksWithout(ImmutableList<String> checks) {
+    /** States that the scenario and its checks are the user's and not a command's, and how the scenario was changed. */
+    LiveSession ofUsersScenario(ScenarioChanges made) {
         hasUsersChecks = true;
-        unchecked = checks;
-        return this;
-    }
-
-    /** Names the checks that no longer apply, because the scenario was changed. */
-    LiveSession setAside(SetAside checks) {
-        setAside = checks;
+        changes = made;
         return this;
     }
 
@@ -158,7 +143,7 @@ final class LiveSession {
     int run(LivePlan plan, Optional<Duration> atMost) {
         files.check(console);
         Optional<Recorder> recorder = options.recorder(console);
-        recorder.ifPresent(file -> file.options(modeOptions));
+        recorder.ifPresent(file -> file.describe(modeOptions, changes));
         Optional<LogFile> log = options.logFile(console);
         try (Interruption interruption = new Interruption(console);
                 Percent progress = new Percent(console, "percent", 100);
@@ -180,12 +165,19 @@ final class LiveSession {
             diagram.ifPresent(run::listener);
             log.ifPresent(file -> run.listener(new Narration(run.scenario(), file).listening(run.addresses())));
             long begun = console.clock().read();
-            LiveResult result = run.carryOut(atMost);
+            LiveResult result = run.carryOut(
+                    atMost,
+                    end -> new HostFindings(
+                            observer.failure().flatMap(any -> misunderstandings.causeOfFailure(observer.isDone())),
+                            peers.reach(end.duration().toNanos()),
+                            peers.hasLasted(),
+                            run.control().longestDelay()));
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
-            Optional<String> failure =
-                    observer.failure().map(what -> misunderstandings.explained(what, observer.isDone()));
+            LiveRunReport report = new LiveRunReport(
+                    plan, changes, result, Optional.of(observer).filter(any -> !hasUsersChecks));
+            Optional<String> failure = report.failure();
             retry = failure.filter(what -> !interruption.isWanted()).flatMap(what -> observer.retryWith());
             if (retry.isPresent()) {
                 return ExitCode.UNREACHABLE;
@@ -193,12 +185,8 @@ final class LiveSession {
             if (failure.isPresent()) {
                 missingServer(misunderstandings.present()).ifPresent(this::suggest);
             }
-            Document report = plan.namingLeftOutFaults(
-                    report(result, wallMillis, diagram, failure, interruption), run.scenario());
-            int exitCode = print(with(
-                    recorder,
-                    peers.addTo(
-                            Untested.of(setAside).addTo(report), result.run().virtualNanos())));
+            Optional<SpaceTime> drawn = diagram.map(recorded -> recorded.diagram(result.run()));
+            int exitCode = print(with(recorder, document(report, wallMillis, drawn, interruption)));
             if (recorder.filter(Recorder::hasFailed).isPresent()) {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());
@@ -322,60 +310,35 @@ final class LiveSession {
         });
     }
 
-    private Document report(
-            LiveResult result,
-            long wallMillis,
-            Optional<SpaceTimeRecorder> diagram,
-            Optional<String> failure,
-            Interruption interruption) {
-
+    private Document document(
+            LiveRunReport report, long wallMillis, Optional<SpaceTime> diagram, Interruption interruption) {
         if (files.isJson() || !console.screen().isBrief()) { // the short form consists of little more than the failure
-            failure.ifPresent(console::report);
+            report.failure().ifPresent(console::report);
         }
-        return failure.isPresent()
-                ? runReport(result, wallMillis, diagram, failure)
-                : ownReport(interruption).orElseGet(() -> runReport(result, wallMillis, diagram, failure));
-    }
-
-    private Document runReport(
-            LiveResult result, long wallMillis, Optional<SpaceTimeRecorder> diagram, Optional<String> failure) {
-        RunReport report = new RunReport(hasUsersChecks ? result.run() : UntestedChecks.excuseAll(result.run()));
-
-        next.ifPresent(report::next);
-        if (!unchecked.isEmpty()) {
-            report.fact(
-                    new Fact("unchecked", "not checked", String.join(", ", unchecked) + ": faults need --as-planned"));
-        }
-        return report.in(RunReport.World.LIVE)
-                .unreachable(failure)
-                .overrides(overrides)
-                .diagram(diagram.map(recorded -> recorded.diagram(result.run())))
-                .sections(observer.sections())
-                .wallMillis(wallMillis)
-                .fact(Facts.fact("ended", ended(result.end().reason())))
-                .document();
-    }
-
-    private Optional<Document> ownReport(Interruption interruption) {
         try (Percent percent = new Percent(console, "percent", 100)) {
-            return observer.report(percent.listener(interruption)).map(this::withLauncher);
+            Document document = console.call()
+                    .inSuggestionsOf(report.document(wallMillis, diagram, percent.listener(interruption)));
+            return document.withNext(
+                    Iterables.concat(document.next(), next.stream().toList()));
         }
-    }
-
-    private static String ended(LiveSummary.Reason why) {
-        return switch (why) {
-            case TIME_OVER -> "time over";
-            case STOPPED -> "stopped";
-            case NODES_DOWN -> "no node left";
-        };
     }
 
     private Document with(Optional<Recorder> recorder, Document report) {
+        Document noted = recorder.filter(Recorder::hasReachedLimit)
+                .map(file -> withLimit(file, report))
+                .orElse(report);
         return recorder.filter(file -> !file.isLost())
-                .map(file -> report.with(Facts.of("", "", Facts.fact("record", file.says())))
+                .map(file -> noted.with(Facts.of("", "", Facts.fact("record", file.says())))
                         .withNext(Iterables.concat(
                                 report.next(), List.of(console.call().with("replay", options.recordName())))))
-                .orElse(report);
+                .orElse(noted);
+    }
+
+    private static Document withLimit(Recorder recorder, Document report) {
+        return LiveRunReport.answering(
+                report,
+                (recorder.isLost() ? "Nothing was recorded" : "The recording is incomplete")
+                        + ", because the file reached its limit. Raise --record-limit.");
     }
 
     /** Prints a report below the events of a run, writes the requested files, and returns the exit code. */
@@ -389,15 +352,5 @@ final class LiveSession {
         files.print(console, report);
         files.write(report);
         return ExitCode.of(report.status());
-    }
-
-    /** An algorithm suggests commands that begin with {@code dsim}. Replaces that word by the way in which the user starts dsim. */
-    Document withLauncher(Document report) {
-        return report.withNext(report.next().stream()
-                .map(command -> command.words().indexOf("dsim") == 0
-                        ? console.call()
-                                .with(command.words().subList(1, command.words().size()))
-                        : command)
-                .toList());
     }
 }

@@ -57,6 +57,7 @@ final class Misunderstandings implements TraceSink {
 
     private Optional<Conversation> unreadable = Optional.empty();
     private long roundNanos;
+    private boolean hasSent;
 
     /** The programs that have sent a valid message, as events name them. The most recent one is last. */
     private final Set<String> understood = new LinkedHashSet<>();
@@ -80,6 +81,7 @@ final class Misunderstandings implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
+        hasSent |= event.kind() == TraceEvent.Kind.SEND;
         if (event.kind() == TraceEvent.Kind.DELIVER
                 && !event.peer().equals(Storage.ADDRESS)
                 && !nodes.containsKey(event.peer().host())) {
@@ -192,11 +194,11 @@ final class Misunderstandings implements TraceSink {
     }
 
     /**
-     * The failure of a run, followed by its likely cause.
+     * The likely cause of the failure of a run.
      *
      * @param hasGivenUp whether the command has ended by itself; otherwise, a silent program may not have had enough time
      */
-    String explained(String failure, boolean hasGivenUp) {
+    Optional<String> causeOfFailure(boolean hasGivenUp) {
         return unreadable
                 .filter(each -> each.stage() != Stage.CALLED && !isUnderstood(each))
                 .or(() -> unheard()
@@ -208,11 +210,30 @@ final class Misunderstandings implements TraceSink {
                                         .dialects()
                                         .map(option -> ". If waiting does not help, try another " + option)
                                         .orElse("")
-                        : sentences(each, hasGivenUp || hasLikelyCause(each) || isOverdue(each)))
+                        : sentences(each, isSuspect(each, hasGivenUp)))
                 .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
                         .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
-                .map(cause -> failure + (failure.endsWith("?") ? " " : ". ") + cause)
-                .orElse(failure);
+                .or(() -> alternatives
+                        .dialects()
+                        .filter(any -> wereDatagramsUnanswered())
+                        .map(option -> "If the server is running, try another " + option));
+    }
+
+    /**
+     * Whether a failed command should name a cause for a partner that it has never understood. Another dialect is always worth a try.
+     * Otherwise, hanging up without a word is no sign of another protocol, because a server without a free slot does the same.
+     */
+    private boolean isSuspect(Conversation conversation, boolean hasGivenUp) {
+        return alternatives.dialects().isPresent()
+                || hasLikelyCause(conversation)
+                || (!conversation.isClosed() && (hasGivenUp || isOverdue(conversation)));
+    }
+
+    /** Any attempt to use TCP leaves a conversation or a failed contact. */
+    private boolean wereDatagramsUnanswered() {
+        return hasSent
+                && host.conversations().isEmpty()
+                && host.contacts().failed().isEmpty();
     }
 
     private String sentences(Conversation conversation, boolean withCause) {

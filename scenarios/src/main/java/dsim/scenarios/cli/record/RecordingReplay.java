@@ -3,11 +3,11 @@ package dsim.scenarios.cli.record;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import dsim.algorithm.LiveObserver;
-import dsim.algorithm.advice.AdvisingObserver;
 import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
+import dsim.document.SpaceTime;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
@@ -17,12 +17,10 @@ import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.LiveRunReport;
 import dsim.scenarios.live.Recording;
-import dsim.scenarios.live.UntestedChecks;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.RunReport;
-import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.stored.Correction;
 import dsim.scenarios.stored.Origin;
@@ -79,19 +77,6 @@ public final class RecordingReplay {
         return LiveReplayRun.scenario(header(console, file), console.algorithms());
     }
 
-    /** Adds what the live command showed: its failure, its own report, or its sections. Returns its own report. */
-    private Optional<Document> addResult(RunReport report, LiveObserver observer, Interruption interruption) {
-        try (Percent percent = new Percent(console, "percent", 100)) {
-            Optional<Document> own = observer.failure().isPresent()
-                    ? Optional.empty()
-                    : observer.replayedReport(percent.listener(interruption));
-            report.unreachable(observer.failure())
-                    .sections(own.map(Document::sections).orElseGet(observer::sections));
-            own.ifPresent(live -> report.fact(Facts.fact("result", live.title() + ": " + live.summary())));
-            return own;
-        }
-    }
-
     /** The recorded run, if the replay differs from it. */
     static Optional<Divergence> divergence(LiveReplayRun replay) {
         return replay.isIdentical()
@@ -128,17 +113,15 @@ public final class RecordingReplay {
                 files.write(report);
                 return ExitCode.DIVERGED;
             }
-            RunResult result = replay.result().run();
-            RunReport report = new RunReport(command.isPresent() ? UntestedChecks.excuseAll(result) : result)
-                    .in(RunReport.World.LIVE_REPLAY)
-                    .wallMillis(wallMillis);
-            Optional<Document> own = addResult(report, observer, interruption);
-            addFacts(report, replay);
-            print(document(report, replay, observer), own, narration);
-            if (files.hasPage()) {
-                report.diagram(Optional.of(diagram.diagram(result)));
+            Optional<SpaceTime> player = files.hasPage()
+                    ? Optional.of(diagram.diagram(replay.result().run()))
+                    : Optional.empty();
+            Document report;
+            try (Percent percent = new Percent(console, "percent", 100)) {
+                report = LiveRunReport.of(replay, command.map(any -> observer))
+                        .document(wallMillis, player, percent.listener(interruption));
             }
-            files.write(document(report, replay, observer));
+            print(console.call().inSuggestionsOf(report).with(facts(replay)).with(answer(replay)), narration);
             return ExitCode.OK;
         } catch (RunStoppedException e) {
             console.report("interrupted: the replay is incomplete");
@@ -146,22 +129,25 @@ public final class RecordingReplay {
         }
     }
 
-    /** Prints a title, the events and the report, as the live command does. A command with a report of its own has its verdict there. */
-    private void print(Document report, Optional<Document> own, HeldNarration narration) throws IOException {
+    /** Prints a title, the events and the report, as the live command does, and writes the requested files. */
+    private void print(Document report, HeldNarration narration) throws IOException {
         if (narrates) {
             console.out().print(PlainText.escaped(report.title()) + "\n\n");
             narration.print();
         }
-        Document judged = own.orElse(report);
         files.print(
                 console,
-                files.isJson() ? report : ReplayReport.withVerdictOfRun(report, judged.status(), judged.summary()));
+                files.isJson() || report.summary().isEmpty()
+                        ? report
+                        : ReplayReport.withVerdictOfRun(report, report.status(), report.summary()));
+        files.write(report);
     }
 
-    private static void addFacts(RunReport report, LiveReplayRun replay) {
+    private static Facts facts(LiveReplayRun replay) {
+        ImmutableList.Builder<Facts.Fact> facts = ImmutableList.builder();
         Origin origin = replay.recording().origin();
-        replay.brokenOff().ifPresent(where -> report.fact(Facts.fact("note", where)));
-        report.fact(Facts.fact(
+        replay.brokenOff().ifPresent(where -> facts.add(Facts.fact("note", where)));
+        facts.add(Facts.fact(
                 "replay",
                 "identical: " + Numbers.grouped(replay.steps()) + " steps with their recorded effects, by "
                         + RecordedRun.versions(origin)));
@@ -170,22 +156,17 @@ public final class RecordingReplay {
                 .map(Correction::toString)
                 .collect(Collectors.joining("; "));
         if (!corrections.isEmpty()) {
-            report.fact(Facts.fact("corrected", corrections));
+            facts.add(Facts.fact("corrected", corrections));
         }
+        return new Facts("", "", facts.build());
     }
 
-    private static Document document(RunReport report, LiveReplayRun replay, LiveObserver observer) {
-        ImmutableList<String> warnings =
-                observer instanceof AdvisingObserver adviser ? adviser.warnings() : ImmutableList.of();
-        String verdict = replay.brokenOff().isPresent()
-                ? "The recording is truncated; the replay of its " + Numbers.counted(replay.steps(), "step")
-                        + " is identical."
-                : "The replay is identical: all " + Numbers.grouped(replay.steps())
-                        + " steps have their recorded effects.";
-        return replay.recording()
-                .plan()
-                .namingLeftOutFaults(report.document(), replay.result().run().scenario())
-                .with(new Answer(warnings, ImmutableList.of()))
-                .with(Answer.of(verdict));
+    private static Answer answer(LiveReplayRun replay) {
+        return Answer.of(
+                replay.brokenOff().isPresent()
+                        ? "The recording is truncated; the replay of its " + Numbers.counted(replay.steps(), "step")
+                                + " is identical."
+                        : "The replay is identical: all " + Numbers.grouped(replay.steps())
+                                + " steps have their recorded effects.");
     }
 }

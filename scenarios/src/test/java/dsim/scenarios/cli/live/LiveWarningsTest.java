@@ -79,8 +79,8 @@ class LiveWarningsTest {
         host.pass(seconds);
 
         assertEquals(List.of(), printed);
-        assertFalse(protocols.explained("no time", false).contains(FOREIGN));
-        assertTrue(protocols.explained("no time", true).contains(FOREIGN));
+        assertFalse(protocols.causeOfFailure(false).orElse("").contains(FOREIGN));
+        assertTrue(protocols.causeOfFailure(true).orElse("").contains(FOREIGN));
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class LiveWarningsTest {
         host.pass(50);
 
         assertEquals(List.of(), printed);
-        assertFalse(protocols.explained("no time", false).contains(FOREIGN));
+        assertFalse(protocols.causeOfFailure(false).orElse("").contains(FOREIGN));
     }
 
     @Test
@@ -141,7 +141,7 @@ class LiveWarningsTest {
 
         assertEquals(wasUnderstood, printed.toString().contains("within a message"));
         assertEquals(!wasUnderstood, printed.toString().contains(FOREIGN));
-        assertEquals(!wasUnderstood, protocols.explained("no block", true).contains(FOREIGN));
+        assertEquals(!wasUnderstood, protocols.causeOfFailure(true).orElse("").contains(FOREIGN));
     }
 
     @ParameterizedTest
@@ -176,5 +176,25 @@ class LiveWarningsTest {
         host.pass(60);
 
         assertEquals(returns, printed.isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void offerTheOtherDialectsWheneverAFailedCommandHasNotUnderstoodItsPartner(boolean isClosed, boolean hasGivenUp) {
+        Misunderstandings withDialects = new Misunderstandings(
+                host, NODES, new Misunderstandings.Alternatives(Optional.of("--dialect"), false), printed::add);
+
+        converse(Stage.ACCEPTED, ByteString.empty(), isClosed);
+        assertTrue(withDialects.causeOfFailure(hasGivenUp).orElseThrow().contains("--dialect"));
+
+        converse(Stage.HEARD, BYTES, isClosed);
+        assertEquals(Optional.empty(), withDialects.causeOfFailure(hasGivenUp));
+    }
+
+    @Test
+    void doNotCallAServerForeignThatOnlyHangsUp() {
+        converse(Stage.ACCEPTED, ByteString.empty(), true);
+
+        assertFalse(protocols.causeOfFailure(true).orElseThrow().contains(FOREIGN));
     }
 }

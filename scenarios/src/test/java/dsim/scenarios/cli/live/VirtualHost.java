@@ -76,4 +76,9 @@ final class VirtualHost implements HostControl<Object> {
     public boolean isIdle() {
         return false;
     }
+
+    @Override
+    public Duration longestDelay() {
+        return Duration.ZERO;
+    }
 }

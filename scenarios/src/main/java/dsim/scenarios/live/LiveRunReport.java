@@ -1,0 +1,197 @@
+package dsim.scenarios.live;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import dsim.algorithm.LiveObserver;
+import dsim.algorithm.ProgressListener;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.document.Answer;
+import dsim.document.Document;
+import dsim.document.Facts;
+import dsim.document.Facts.Fact;
+import dsim.document.Section;
+import dsim.document.SpaceTime;
+import dsim.document.Status;
+import dsim.document.Value;
+import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.compile.Untested;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the report of a live run and of its replay, so that both give the same answer. */
+public final class LiveRunReport {
+
+    /** A host that was this late is mentioned in any report. */
+    private static final Duration LONG_DELAY = Duration.ofSeconds(1);
+
+    /** A host that was this late is mentioned if a check has failed. */
+    private static final Duration SUSPECT_DELAY = Duration.ofMillis(100);
+
+    private final LivePlan plan;
+    private final ScenarioChanges changes;
+    private final LiveResult result;
+    private final HostFindings findings;
+    private final LiveObserver observer;
+    private final boolean hasUsersChecks;
+    private RunReport.World world = RunReport.World.LIVE;
+    private boolean isTruncated;
+
+    /**
+     * Prepares the report of a run that has ended.
+     *
+     * @param ofCommand the observer of a command such as {@code live bully}; empty for {@code live run}
+     */
+    public LiveRunReport(LivePlan plan, ScenarioChanges changes, LiveResult result, Optional<LiveObserver> ofCommand) {
+        this.plan = plan;
+        this.changes = changes;
+        this.result = result;
+        this.findings = result.findings().orElse(HostFindings.NONE);
+        this.observer = ofCommand.orElse(event -> {});
+        this.hasUsersChecks = ofCommand.isEmpty();
+    }
+
+    /** Prepares the report of a replay. */
+    public static LiveRunReport of(LiveReplayRun replay, Optional<LiveObserver> ofCommand) {
+        LiveRunReport report =
+                new LiveRunReport(replay.recording().plan(), replay.recording().changes(), replay.result(), ofCommand);
+        report.world = RunReport.World.LIVE_REPLAY;
+        report.isTruncated = replay.brokenOff().isPresent();
+        return report;
+    }
+
+    /** Why the command has achieved nothing. A truncated recording has no failure, because the partner may have answered later. */
+    public Optional<String> failure() {
+        return observer.failure().filter(any -> !isTruncated).map(findings::explained);
+    }
+
+    /**
+     * Builds the report.
+     *
+     * @param progress is informed if the command's own report takes long
+     */
+    public Document document(long wallMillis, Optional<SpaceTime> diagram, ProgressListener progress) {
+        Optional<Document> own = ownReport(progress);
+        Document ofRun = runReport()
+                .sections(own.isPresent() ? ImmutableList.of() : sectionsOfCommand())
+                .diagram(diagram)
+                .wallMillis(wallMillis)
+                .document();
+        Document report = own.map(it -> world == RunReport.World.LIVE ? it : withRun(it, ofRun))
+                .orElse(ofRun);
+        report = plan.namingLeftOutFaults(report, result.run().scenario());
+        report = Untested.of(changes.setAside()).addTo(report);
+        return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
+    }
+
+    private Optional<Document> ownReport(ProgressListener progress) {
+        if (observer.failure().isPresent() || (isTruncated && !observer.isDone())) {
+            return Optional.empty();
+        }
+        return world == RunReport.World.LIVE ? observer.report(progress) : observer.replayedReport(progress);
+    }
+
+    /** The answer of a command is about the end of its run, which a truncated recording lacks. */
+    private ImmutableList<Section> sectionsOfCommand() {
+        return isTruncated
+                ? ImmutableList.<Section>builder()
+                        .addAll(Iterables.filter(observer.sections(), section -> !(section instanceof Answer)))
+                        .add(
+                                hasUsersChecks
+                                        ? Answer.of()
+                                        : Answer.of("The recording does not show how this command has ended."))
+                        .build()
+                : observer.sections();
+    }
+
+    private RunReport runReport() {
+        RunResult run = hasUsersChecks ? result.run() : UntestedChecks.excuseAll(result.run());
+        RunReport report = new RunReport(isTruncated ? UntestedChecks.ofBeginning(run) : run)
+                .in(world)
+                .unreachable(failure())
+                .overrides(changes.overrides());
+        if (!changes.unchecked().isEmpty()) {
+            report.fact(new Fact(
+                    "unchecked", "not checked", String.join(", ", changes.unchecked()) + ": faults need --as-planned"));
+        }
+        return isTruncated ? report : report.fact(Facts.fact("ended", ended()));
+    }
+
+    private String ended() {
+        return switch (result.end().reason()) {
+            case TIME_OVER -> "time over";
+            case STOPPED -> "stopped";
+            case NODES_DOWN -> "no node left";
+        };
+    }
+
+    /** A replay shows the player and the metrics of the run too. The answer and the verdict remain those of the command's own report. */
+    private static Document withRun(Document own, Document ofRun) {
+        Set<String> taken = JsonPrinter.object(own).keySet();
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        sections.addAll(Iterables.filter(ofRun.sections(), SpaceTime.class))
+                .addAll(answering(own).sections());
+        ofRun.sections().stream()
+                .filter(section ->
+                        !(section instanceof Answer || section instanceof SpaceTime || taken.contains(section.key())))
+                .forEach(sections::add);
+        sections.add(Facts.of("", "", Facts.fact("result", own.title() + ": " + own.summary())));
+        // JSON keeps the command's data, and has a verdict even if the command judges nothing.
+        sections.add(new Value.Fields(() -> JsonPrinter.object(own)).asSection());
+        sections.add(new Value.Fields(
+                        () -> ImmutableMap.of("verdict", ofRun.status().toString(), "summary", ofRun.summary()))
+                .asSection());
+
+        return new Document(ofRun.title(), own.status(), own.summary(), sections.build(), ofRun.data(), own.next());
+    }
+
+    private Document withoutVerdict(Document report) {
+        String summary = "no verdict, because the recording ends at "
+                + RunReport.time(result.run().virtualNanos());
+        return new Document(
+                report.title(), Status.INCONCLUSIVE, summary, report.sections(), report.data(), report.next());
+    }
+
+    /** Adds whom the run has reached, and the observer's warnings. If a run has failed before it knew a peer, its failure says enough. */
+    private Document withPeers(Document report) {
+        if (!(observer instanceof AdvisingObserver adviser)) {
+            return report;
+        }
+        boolean hasFailed = failure().isPresent();
+        List<String> sentences = new ArrayList<>();
+        findings.reach()
+                .filter(reach -> reach.known() > 0 || !hasFailed)
+                .ifPresent(reach -> sentences.addAll(reach.sentences(findings.hasTroubleLasted() || hasFailed)));
+        if (result.findings().isEmpty() && adviser.peers().isPresent()) {
+            sentences.add(
+                    "This recording is of an earlier release, which did not store whether the run reached its peers.");
+        }
+        sentences.addAll(adviser.warnings());
+        Document counted =
+                findings.reach().map(reach -> report.with(reach.facts())).orElse(report);
+        return sentences.isEmpty() ? counted : answering(counted, sentences.toArray(String[]::new));
+    }
+
+    private Document withDelay(Document report) {
+        if (findings.delay().compareTo(result.run().outcome() == Status.FAIL ? SUSPECT_DELAY : LONG_DELAY) < 0) {
+            return report;
+        }
+        long nanos = findings.delay().toNanos();
+        return answering(
+                report.with(Facts.of("", "", new Fact("hostDelayNanos", "", new Value.Time(nanos)))),
+                "dsim fell up to " + RunReport.time(nanos)
+                        + " behind on this machine, which may have caused timeouts.");
+    }
+
+    /** Adds sentences to the answer of a report. If the report had no answer, its short form still shows all sections. */
+    public static Document answering(Document report, String... sentences) {
+        boolean hasAnswer = report.sections().stream().anyMatch(Answer.class::isInstance);
+        return report.with(
+                new Answer(ImmutableList.copyOf(sentences), hasAnswer ? ImmutableList.of() : report.sections()));
+    }
+}

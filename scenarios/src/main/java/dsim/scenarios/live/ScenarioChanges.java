@@ -1,0 +1,61 @@
+package dsim.scenarios.live;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.document.Facts.Fact;
+import dsim.document.Value;
+import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How {@code live run} has changed the user's scenario. The first line of a recording stores the changes for the report of the replay.
+ *
+ * @param overrides the values that override the scenario file, as strings
+ * @param unchecked the checks that were removed because they wait for a fault which the run leaves out
+ * @param setAside the checks that were removed because they hold only for the scenario as written
+ */
+public record ScenarioChanges(ImmutableList<Fact> overrides, ImmutableList<String> unchecked, SetAside setAside) {
+
+    public static final ScenarioChanges NONE =
+            new ScenarioChanges(ImmutableList.of(), ImmutableList.of(), SetAside.NONE);
+
+    ImmutableMap<String, Object> json() {
+        return ImmutableMap.of(
+                "overrides",
+                Lists.transform(overrides, ScenarioChanges::json),
+                "unchecked",
+                unchecked,
+                "setAside",
+                setAside.checks().asList());
+    }
+
+    private static ImmutableMap<String, String> json(Fact override) {
+        return ImmutableMap.of(
+                "key", override.key(), "label", override.label(), "value", ((Value.Text) override.value()).text());
+    }
+
+    static ScenarioChanges parse(Map<?, ?> json) throws BrokenRecordException {
+        ImmutableList.Builder<Fact> overrides = ImmutableList.builder();
+        for (Map<?, ?> each : items(json, "overrides", Map.class)) {
+            overrides.add(new Fact(
+                    JsonReader.text(each, "key"), JsonReader.text(each, "label"), JsonReader.text(each, "value")));
+        }
+        return new ScenarioChanges(
+                overrides.build(),
+                items(json, "unchecked", String.class),
+                new SetAside(ImmutableSet.copyOf(items(json, "setAside", String.class))));
+    }
+
+    private static <T> ImmutableList<T> items(Map<?, ?> json, String name, Class<T> type) throws BrokenRecordException {
+        if (json.get(name) instanceof List<?> items && items.stream().allMatch(type::isInstance)) {
+            return ImmutableList.copyOf(Iterables.filter(items, type));
+        }
+        throw new BrokenRecordException("the list '" + name + "' is missing or invalid");
+    }
+}
