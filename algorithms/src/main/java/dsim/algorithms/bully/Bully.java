@@ -81,6 +81,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                         "without probes, announcements arrive in the order in which they were made: a node follows the last one")
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
+                .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
                 .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED))

@@ -47,6 +47,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
+                .metric(ElectionDescription.firstElection(ChangRobertsMessage.class, ImmutableMap.of()))
                 .observedTheory(ChangRobertsTheory::of)
                 .narrator(() -> new ElectionNarration(ChangRobertsMessage.COUNTED, ChangRobertsMessage::content))
                 .build());

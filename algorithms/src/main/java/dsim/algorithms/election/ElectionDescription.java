@@ -11,6 +11,7 @@ import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.MetricDefinition.Unit;
 import dsim.algorithm.Tolerance;
 import dsim.codec.RecordTransport;
@@ -94,7 +95,20 @@ public final class ElectionDescription {
                         Unit.COUNT,
                         "periods without a leader; its parts count those that ended in agreement, and the elections"
                                 + " that nodes began",
-                        LeaderlessPeriods::count));
+                        LeaderlessPeriods::count))
+                .metric(AgreementShare.definition(shared -> {
+                    Leadership leadership = shared.of(LEADERSHIP);
+                    return new AgreementShare(() -> leadership.live() > 0, leadership::hasCommonLeader);
+                }));
+    }
+
+    /** The metric {@link FirstElection}, for an algorithm whose members know each other from the start. */
+    public static MetricDefinition firstElection(Class<?> messages, ImmutableMap<Class<?>, String> others) {
+        return new MetricDefinition(
+                FirstElection.NAME,
+                "messages until the first election ends in agreement, including acknowledgements and probes",
+                Unit.COUNT,
+                shared -> new FirstElection(shared.of(LEADERSHIP), messages, others));
     }
 
     private static <C> Duration longest(Deployment<C> run, Function<C, Duration> handoverWithin) {

@@ -40,7 +40,7 @@ final class LeaderlessPeriods implements TraceSink {
         if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             onObservation(event);
         }
-        if (open && (leadership.isAgreed() || leadership.outsider().isPresent())) {
+        if (open && leadership.hasCommonLeader()) {
             open = false;
             endedNanos.accept(event.timeNanos() - sinceNanos);
         }

@@ -169,6 +169,11 @@ public final class Leadership implements RoleTracker {
                 && accepted.count(status(holders.get(0)).self()) == live;
     }
 
+    /** Whether all live nodes follow the same leader, which may be another program. */
+    boolean hasCommonLeader() {
+        return isAgreed() || outsider().isPresent();
+    }
+
     /** The leader that all live nodes follow, if it is another program and no node of this run. */
     Optional<ProcessId> outsider() {
         return accepted.size() == live && accepted.elementSet().size() == 1

@@ -68,6 +68,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .revision(2, "a lap that has missed the return of a higher node starts a new election")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
+                .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
                 .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
                 .observedTheory(RingTheory::of)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))

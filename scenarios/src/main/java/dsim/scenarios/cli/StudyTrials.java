@@ -23,17 +23,15 @@ import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.WorkerPool;
-import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /** Executes the trials of a study on several threads, until Ctrl-C. */
@@ -77,6 +75,11 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
     }
 
     @Override
+    public void announce(String line) {
+        console.report(line);
+    }
+
+    @Override
     public boolean isTextOnly() {
         return !files.isJson() && !files.isAsked();
     }
@@ -88,10 +91,19 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
 
     @Override
     public <T, R> ImmutableList<R> run(ImmutableList<T> trials, Function<T, R> trial) {
+        return run(trials, trial, new Percent(console, "trials", trials.size()));
+    }
+
+    @Override
+    public <T, R> ImmutableList<R> runMixed(ImmutableList<T> runs, Function<T, R> run) {
+        return run(runs, run, new Percent(console, "trials", runs.size()).withTimeLeft());
+    }
+
+    private <T, R> ImmutableList<R> run(ImmutableList<T> trials, Function<T, R> trial, Percent progress) {
         Map<Integer, R> results = new TreeMap<>();
         int[] left = {trials.size()};
         wanted += trials.size();
-        try (Percent progress = new Percent(console, "trials", trials.size())) {
+        try (progress) {
             WorkerPool.work(
                     threads,
                     () -> left[0] > 0 && !interruption.isWanted() ? Optional.of(--left[0]) : Optional.empty(),
@@ -124,17 +136,11 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
     }
 
     @Override
-    public Prepared prepare(String yaml) {
-        Scenario scenario = read(yaml);
-        return (metric, seed, observer) -> {
-            TraceSink stop = event -> {
-                if (event.kind() == TraceEvent.Kind.TIMER && observer.isDone()) {
-                    throw new RunStoppedException("the trial has its result");
-                }
-            };
-            RunResult result = ScenarioRun.evaluate(scenario.withSeed(seed), observer, stop, interruption);
-            return Objects.requireNonNull(measurements(result).get(metric), metric);
-        };
+    public Prepared prepare(String name, List<String> overrides) {
+        Scenario scenario = reader.read(name + ".yaml", console.algorithms().scenarios(), overrides(overrides))
+                .orThrow();
+        return seed -> ImmutableMap.copyOf(Maps.transformValues(
+                completed(() -> ScenarioRun.measure(scenario.withSeed(seed), interruption)), StudyTrials::measurement));
     }
 
     private ImmutableMap<String, Measurement> measurements(RunResult result) {
@@ -154,8 +160,13 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
 
     @Override
     public Measurement measure(String metric, String yaml, String... overrides) {
+        return measurement(completed(() -> ScenarioRun.measure(read(yaml, overrides), metric, interruption)));
+    }
+
+    /** The result of a run. A run that ends early is cancelled after Ctrl-C, and otherwise fails the study. */
+    private <R> R completed(Supplier<R> run) {
         try {
-            return measurement(ScenarioRun.measure(read(yaml, overrides), metric, interruption));
+            return run.get();
         } catch (IllegalStateException e) {
             throw interruption.isWanted()
                     ? new CancellationException()
@@ -164,8 +175,11 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
     }
 
     private Scenario read(String yaml, String... overrides) {
-        return reader.scenario(
-                FILE, yaml, new Overrides(ImmutableList.copyOf(overrides), Optional.empty(), ImmutableMap.of()));
+        return reader.scenario(FILE, yaml, overrides(List.of(overrides)));
+    }
+
+    private static Overrides overrides(List<String> values) {
+        return new Overrides(ImmutableList.copyOf(values), Optional.empty(), ImmutableMap.of());
     }
 
     private static Measurement measurement(Measured measured) {

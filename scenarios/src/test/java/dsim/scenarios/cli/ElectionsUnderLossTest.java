@@ -4,13 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
 import com.google.common.collect.MoreCollectors;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +59,7 @@ class ElectionsUnderLossTest {
             assertEquals(2 * m + 1, value(report, "ring" + probes, "electionMessages"));
             assertEquals(4 * m + 1, value(report, "ring" + probes, "messages"));
         }
+        assertEquals(100 * (1 - (3 * m - 2) / 30_000.0), value(report, "Chang–Roberts", "timeAgreedPercent"), 1e-4);
         assertEquals(3 * m - 1, value(report, "Chang–Roberts", "messages"));
         assertEquals(3 * m - 2, value(report, "Chang–Roberts", "millis"), 1e-9);
         report.get("underLoss").forEach(row -> assertEquals(2, row.get("agreed").asInt(), row.toString()));
@@ -87,10 +94,94 @@ class ElectionsUnderLossTest {
     void doesNotTakeAMeanWithoutAnIntervalForExact() {
         String options = "--loss 3% --sizes 6 --seeds 1..20";
 
-        String answer = json(options).get("answer").toString();
+        assertFalse(
+                json(options).get("answer").toString().contains("cheapest"),
+                "20 of 20 runs do not show a share of 90 %");
+        measure(options + " --details").assertSays(ExitCode.OK, "31.9 (few runs)");
+    }
 
-        assertTrue(answer.contains("ring+probes or Bully"), answer);
-        measure(options + " --brief").assertSays(ExitCode.OK, "31.9 (few runs)");
+    @ParameterizedTest
+    @CsvSource({"35, false", "36, true"})
+    void namesTheCheapestOnlyIfTheIntervalIsAboveNineInTen(int seeds, boolean isNamed) {
+        // Without a failure, the interval begins at 0.025^(1/seeds).
+        assertEquals(
+                isNamed,
+                json("--loss 0% --sizes 5 --seeds 1.." + seeds)
+                        .get("answer")
+                        .toString()
+                        .contains("Chang–Roberts"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Bully         | nodes.p.params.probe-every=never
+        Bully+probes  | nodes.p.run=bully
+        ring          | nodes.p.run=ring;nodes.p.params.probe-every=never
+        ring+probes   | nodes.p.run=ring
+        Chang–Roberts | nodes.p={run: chang-roberts, count: 8, params: {elect-on-start: false}};faults=[];expect=[]
+        """)
+    void equalsASweepOfTheShippedScenario(String algorithm, String values) {
+        List<String> sweep = new ArrayList<>(List.of("sweep", "election-under-loss", "--seeds", "1..12", "--json"));
+        Splitter.on(';').split(values).forEach(value -> sweep.addAll(List.of("--set", value)));
+
+        JsonNode study = json("--loss 5% --seeds 1..12");
+        JsonNode swept = new ObjectMapper()
+                .readTree(Shell.in(directory).run(sweep.toArray(String[]::new)).out());
+
+        Map<String, JsonNode> metrics = Maps.uniqueIndex(
+                swept.get("statistics"), row -> row.get("metric").asString());
+        Map.of(
+                        "agreementPercent",
+                        "election.first.agreed",
+                        "messages",
+                        "election.first",
+                        "millis",
+                        "election.first.millis",
+                        "timeAgreedPercent",
+                        "election.agreement",
+                        "totalMessages",
+                        "messages.sent")
+                .forEach((field, metric) -> assertEquals(
+                        metrics.get(metric).get("mean").asDouble() * (field.endsWith("Percent") ? 100 : 1),
+                        value(study, algorithm, field),
+                        1e-6,
+                        field));
+        assertEquals(
+                metrics.get("election.first.millis").get("median").asDouble(),
+                value(study, algorithm, "medianMillis"),
+                1e-6);
+    }
+
+    @Test
+    void quotesTheTimesOfTheShippedScenario() {
+        String file = Shell.in(directory).run("show", "election-under-loss").out();
+        String notes = json("--loss 0% --sizes 2 --seeds 1").get("notes").toString();
+
+        for (String key : List.of("stop: .at", "latency", "answer-within", "coordinator-within", "probe-every")) {
+            Matcher time = Pattern.compile(key + ": (\\d+)(m?s)").matcher(file);
+            assertTrue(time.find() && notes.contains(" " + time.group(1) + " " + time.group(2)), key);
+        }
+    }
+
+    @Test
+    void tellsAFirstAgreementFromALastingOne() {
+        JsonNode report = json("--loss 20% --seeds 1..60");
+
+        assertEquals(100, value(report, "Bully+probes", "agreementPercent"));
+        assertTrue(
+                value(report, "Bully+probes", "timeAgreedPercentHigh") < value(report, "Bully", "timeAgreedPercent"));
+        assertEquals(value(report, "Bully", "messages"), value(report, "Bully", "totalMessages"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"0%,5%,20% --sizes 2", "0.5%,5%,12.5% --sizes 12", "5%,20% --sizes 4", "0%,50%,100% --sizes 3"})
+    void fitsOneScreen(String options) {
+        String text = Shell.in(directory)
+                .run(("measure elections --brief --seeds 1..10 --loss " + options).split(" ", -1))
+                .out();
+
+        assertTrue(text.lines().count() <= 24 && text.lines().allMatch(line -> line.length() <= 80), text);
     }
 
     @Test
@@ -109,14 +200,14 @@ class ElectionsUnderLossTest {
         Shell.Said said = measure("--loss 0%,7%,10%,20% --sizes 4 --seeds 1..20 --brief --html page.html");
 
         List<String> rows = Files.readAllLines(directory.resolve("page.csv"));
-        String text = said.out().replaceAll("[\\s\u00a0]+", " ").replace(".0 (", " (");
+        String text = said.out().replaceAll("[\\s\u00a0]+", " ").replace(".0 %", " %");
         assertEquals(1 + 4 * 5, rows.size());
         for (String row : rows.subList(1, rows.size())) {
             String[] cells = row.split(",", -1);
-            assertTrue(text.contains(cells[2] + " % " + cells[0] + " " + cells[5] + " ("), row + "\n" + said.out());
+            assertTrue(text.contains(cells[2] + " % " + cells[0] + " " + cells[5] + " %"), row + "\n" + said.out());
         }
         String page = Files.readString(directory.resolve("page.html"));
-        assertEquals(3, page.substring(0, page.indexOf("<table")).split("<figure", -1).length);
+        assertEquals(5, page.substring(0, page.indexOf("<table")).split("<figure", -1).length);
     }
 
     @ParameterizedTest

@@ -1,8 +1,11 @@
 package dsim.algorithm.advice;
 
-import dsim.algorithm.LiveObserver;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.check.Measurement;
 import dsim.random.Seed;
+import java.util.List;
+import java.util.function.Function;
 
 /** Runs one scenario with many seeds. The trials of {@code dsim measure} implement this, because reading a small scenario takes longer than running it. */
 public interface SeededTrials {
@@ -10,14 +13,21 @@ public interface SeededTrials {
     /** A scenario that has been read. */
     interface Prepared {
 
-        /** Simulates the scenario for one metric, until the scenario ends or a timer fires after which the observer is done. */
-        Measurement measure(String metric, Seed seed, LiveObserver observer);
+        /** Simulates the scenario for the metrics that it names. */
+        ImmutableMap<String, Measurement> measure(Seed seed);
     }
 
     /**
-     * Reads a scenario.
+     * Reads a shipped scenario.
      *
+     * @param overrides values that override the scenario file, such as {@code nodes.p.count=12}
      * @throws IllegalArgumentException if the scenario is invalid
      */
-    Prepared prepare(String yaml);
+    Prepared prepare(String name, List<String> overrides);
+
+    /**
+     * Like {@link dsim.algorithm.Trials#run}, but also shows how long the rest will take. For that estimate, the cheap and the expensive runs
+     * must be evenly mixed.
+     */
+    <T, R> ImmutableList<R> runMixed(ImmutableList<T> runs, Function<T, R> run);
 }

@@ -1,69 +1,105 @@
 package dsim.algorithms.election.study;
 
-import com.google.common.collect.LinkedListMultimap;
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Multimaps;
-import dsim.reports.stats.Proportion;
-import java.util.ArrayList;
-import java.util.Collection;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.document.Numbers;
+import dsim.reports.stats.StopRule;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Names the cheapest election at each loss. An election that gives up early is cheap, so only reliable elections compete. */
-final class LossConclusion {
+/**
+ * Compares the elections at one loss, for one number of nodes. A difference counts only if the 95 % intervals do not overlap.
+ *
+ * @param rivals the result of each algorithm
+ */
+record LossConclusion(List<LossResult> rivals) {
 
     private static final double RELIABLE_SHARE = 0.9;
-    private static final String RELIABLE = "agrees in at least 9 of 10 runs";
+    private static final String RELIABLY = "in at least 9 of 10 runs";
 
-    private LossConclusion() {}
+    /** One algorithm without and with probes. */
+    private record Probing(LossResult without, LossResult with) {
 
-    /** The conclusion from the results of all algorithms and losses, for one number of nodes. */
-    static String of(Collection<LossResult> results) {
-        LossResult first = results.iterator().next();
-        String opening = "With " + first.trial().live() + " nodes, ";
-        long runs = first.agreed().trials();
-        if (!isReliable(new Proportion(runs, runs))) {
-            return opening + "a conclusion needs more seeds, such as --seeds 1..100.";
+        double gain() {
+            return with.timeAgreed().mean() - without.timeAgreed().mean();
         }
-        ListMultimap<String, String> lossesByWinner = LinkedListMultimap.create();
-        List<String> withoutWinner = new ArrayList<>();
-        Multimaps.index(results, result -> result.trial().lossText())
-                .asMap()
-                .forEach((loss, rivals) -> cheapest(rivals)
-                        .ifPresentOrElse(winner -> lossesByWinner.put(winner, loss), () -> withoutWinner.add(loss)));
-        if (lossesByWinner.isEmpty()) {
-            return opening + "no election " + RELIABLE + " at " + String.join(" or ", withoutWinner) + " loss.";
+
+        /** The pause between probes is part of the sentence, because another pause can reverse the effect. */
+        String sentence() {
+            String time = without.name() + "'s time in agreement";
+            String change = " from " + percent(without) + " to " + percent(with);
+            String effect = with.agreedShare().isClearlyBelow(without.agreedShare())
+                    ? "cut " + time + change
+                    : without.agreedShare().isClearlyBelow(with.agreedShare())
+                            ? "raise " + time + change
+                            : "do not clearly change " + time;
+            double factor = with.totalMessages().estimate().mean()
+                    / without.totalMessages().estimate().mean();
+            return "Probes every " + LossTrial.PROBE_SECONDS + "\u00a0s " + effect + ", for "
+                    + Numbers.grouped(factor, factor < 10 ? 1 : 0) + " times the messages.";
         }
-        String winners = lossesByWinner.keySet().stream()
-                .map(winner -> winner + " at " + String.join(" and ", lossesByWinner.get(winner)) + " loss")
-                .collect(Collectors.joining(", and "));
-        return opening + "the cheapest election that " + RELIABLE + " is " + winners + "."
-                + (withoutWinner.isEmpty()
-                        ? ""
-                        : " At " + String.join(" and ", withoutWinner) + " loss, none agrees that often.");
+
+        private static String percent(LossResult result) {
+            return Numbers.fixed(result.timeAgreed().mean(), 0) + "\u00a0%";
+        }
     }
 
-    /** A few lucky runs are not enough: the interval must rule out that most elections fail. */
-    private static boolean isReliable(Proportion agreed) {
-        return agreed.share() >= RELIABLE_SHARE && agreed.low() > 0.5;
-    }
-
-    /** The reliable election with the fewest messages, and those whose intervals overlap with its interval. */
-    private static Optional<String> cheapest(Collection<LossResult> rivals) {
-        List<LossResult> reliable = rivals.stream()
-                .filter(result -> isReliable(result.agreed()))
-                .sorted(Comparator.comparingDouble(
-                        result -> result.messages().estimate().mean()))
+    /** The conclusion. Its first element fits two lines: it says which election agrees longest, and where probes help least. */
+    ImmutableList<String> sentences() {
+        if (runs() < StopRule.RUNS_MIN) {
+            return ImmutableList.of("A conclusion needs more seeds, such as --seeds 1..100.");
+        }
+        List<String> probes = probings()
+                .sorted(Comparator.comparingDouble(Probing::gain))
+                .map(Probing::sentence)
                 .toList();
-        return reliable.stream()
-                .findFirst()
-                .map(best -> reliable.stream()
-                        .filter(other ->
-                                other.messages().least() <= best.messages().most())
-                        .map(LossResult::name)
-                        .toList())
-                .map(names -> String.join(" or ", names) + (names.size() > 1 ? " (too close to tell)" : ""));
+        return ImmutableList.<String>builder()
+                .add((longest() + " " + Iterables.getFirst(probes, "")).strip())
+                .addAll(Iterables.skip(probes, 1))
+                .add(cheapest())
+                .build();
+    }
+
+    private long runs() {
+        return rivals.get(0).agreed().trials();
+    }
+
+    private Stream<Probing> probings() {
+        return rivals.stream()
+                .filter(with -> with.trial().contender().hasProbes())
+                .flatMap(with -> rivals.stream()
+                        .filter(without ->
+                                without.name().equals(with.trial().contender().algorithm()))
+                        .map(without -> new Probing(without, with)));
+    }
+
+    private String longest() {
+        List<LossResult> unbeaten = rivals.stream()
+                .filter(one ->
+                        rivals.stream().noneMatch(other -> one.agreedShare().isClearlyBelow(other.agreedShare())))
+                .toList();
+        return "At " + rivals.get(0).trial().lossText() + " loss, "
+                + (unbeaten.size() == 1 ? unbeaten.get(0).name() : "no election clearly") + " agrees longest.";
+    }
+
+    /** An election that gives up early is cheap, so only an election that is shown to be reliable can beat another. */
+    private String cheapest() {
+        List<LossResult> reliable = rivals.stream()
+                .filter(result -> result.agreed().low() >= RELIABLE_SHARE)
+                .toList();
+        List<String> unbeaten = rivals.stream()
+                .filter(one -> one.agreed().high() >= RELIABLE_SHARE)
+                .filter(one ->
+                        reliable.stream().noneMatch(other -> other.messages().isClearlyBelow(one.messages())))
+                .map(LossResult::name)
+                .toList();
+        if (unbeaten.isEmpty()) {
+            return "No election reaches agreement within " + LossTrial.LIMIT_SECONDS + "\u00a0s " + RELIABLY + ".";
+        } else if (reliable.isEmpty()) {
+            return runs() + " seeds are too few to show that an election reaches agreement " + RELIABLY + ".";
+        }
+        return "The cheapest way to a first agreement " + RELIABLY + " is " + String.join(" or ", unbeaten)
+                + (unbeaten.size() > 1 ? " (too close to tell)." : ".");
     }
 }

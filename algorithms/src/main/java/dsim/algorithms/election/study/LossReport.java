@@ -2,6 +2,7 @@ package dsim.algorithms.election.study;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dsim.document.Answer;
 import dsim.document.Axis;
@@ -23,43 +24,80 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The report of the study under loss. It has no verdict, because a failed election is one of its results.
  *
  * @param results by number of nodes, then by loss, then by algorithm
  * @param runs the number of seeds of each result
- * @param isComplete false after an interruption, when the cheapest algorithm may be missing
+ * @param isComplete false after an interruption, when some seeds are missing
  */
 record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, boolean isComplete) {
+
+    /** With more rows, a screen of 24 lines has room for only two lines of the conclusion. */
+    private static final int FEW_ROWS = 10;
+
+    private static final String WHOLE_RUN = LossTrial.LIMIT_SECONDS + " s";
 
     Document document() {
         Collection<List<LossResult>> bySize = Multimaps.asMap(
                         Multimaps.index(results, result -> result.trial().live()))
                 .values();
         ImmutableList<String> conclusions = isComplete
-                ? bySize.stream().map(LossConclusion::of).collect(ImmutableList.toImmutableList())
-                : ImmutableList.of("The study was interrupted, so some results are missing.");
+                ? bySize.stream()
+                        .flatMap(ofSize -> shortConclusion(ofSize, bySize.size() > 1))
+                        .collect(ImmutableList.toImmutableList())
+                : ImmutableList.of("The study was interrupted, so some seeds are missing.");
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         ImmutableList.Builder<Section> evidence = ImmutableList.builder();
         for (List<LossResult> ofSize : bySize) {
-            sections.add(agreementChart(ofSize), messagesChart(ofSize));
-            evidence.add(table(Fold.NEVER, ofSize));
+            sections.add(
+                    timeAgreedChart(ofSize), totalMessagesChart(ofSize), agreementChart(ofSize), messagesChart(ofSize));
+            evidence.add(summary(ofSize));
         }
-        sections.add(new Paragraphs("", "Conclusion", conclusions));
-        bySize.forEach(ofSize -> sections.add(table("", ofSize)));
+        for (List<LossResult> ofSize : bySize) {
+            sections.add(
+                    new Paragraphs(
+                            "",
+                            "Conclusion for " + nodes(ofSize),
+                            isComplete
+                                    ? conclusionsByLoss(ofSize).stream()
+                                            .map(each -> String.join(" ", each))
+                                            .distinct()
+                                            .collect(ImmutableList.toImmutableList())
+                                    : conclusions),
+                    firstAgreement(ofSize),
+                    wholeRun(ofSize));
+        }
         bySize.forEach(ofSize -> sections.add(messagesByKind(ofSize)));
         sections.add(
                 Facts.of("", "", new Facts.Fact("starter", "", starterWord())),
                 notes(),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
         return new Document(
-                "Elections under loss: the leader has crashed, and the " + starterWord() + " live node starts",
+                "Elections under loss: the " + starterWord() + " live node starts, which is Bully's "
+                        + (starter == Starter.LOWEST ? "worst" : "best") + " case",
                 Status.NONE,
                 "",
                 sections.build(),
                 Optional.of(data()),
                 ImmutableList.of());
+    }
+
+    private static List<ImmutableList<String>> conclusionsByLoss(List<LossResult> ofSize) {
+        return Multimaps.asMap(Multimaps.index(ofSize, result -> result.trial().loss())).values().stream()
+                .map(rivals -> new LossConclusion(rivals).sentences())
+                .toList();
+    }
+
+    /** The conclusion at the highest loss. */
+    private Stream<String> shortConclusion(List<LossResult> ofSize, boolean namesSize) {
+        List<String> sentences = Lists.reverse(conclusionsByLoss(ofSize)).get(0);
+        if (namesSize) {
+            return Stream.of(nodes(ofSize) + ": " + String.join(" ", sentences));
+        }
+        return sentences.stream().limit(results.size() > FEW_ROWS ? 1 : sentences.size());
     }
 
     private String starterWord() {
@@ -70,9 +108,31 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         return ofSize.get(0).trial().live() + " live nodes";
     }
 
+    private static Chart timeAgreedChart(List<LossResult> ofSize) {
+        return chart(
+                        "Time in agreement",
+                        Axis.linear("share of " + WHOLE_RUN + " [%]").holding(0, 100),
+                        ofSize,
+                        LossResult::timeAgreed)
+                .caption(
+                        "The mean of all runs with its 95 % interval. Probes repair a failed election, but a lost probe ends an agreement.")
+                .build();
+    }
+
+    private static Chart totalMessagesChart(List<LossResult> ofSize) {
+        return chart(
+                        "Messages in " + WHOLE_RUN,
+                        Axis.log("messages"),
+                        ofSize,
+                        result -> result.totalMessages().estimate())
+                .caption(
+                        "The mean of all runs with its 95 % interval. Probes, and the elections after their false alarms, go on after the first agreement.")
+                .build();
+    }
+
     private Chart agreementChart(List<LossResult> ofSize) {
         return chart(
-                        "Runs that end in agreement",
+                        "Runs that reach agreement",
                         Axis.linear("agreement [%]").holding(0, 100),
                         ofSize,
                         LossResult::agreement)
@@ -84,7 +144,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     private static Chart messagesChart(List<LossResult> ofSize) {
         return chart(
-                        "Messages of a run",
+                        "Messages until the first agreement",
                         Axis.log("messages"),
                         ofSize,
                         result -> result.messages().estimate())
@@ -119,21 +179,55 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         return !Double.isNaN(estimate.low());
     }
 
-    private Table table(String key, List<LossResult> ofSize) {
-        String title = nodes(ofSize) + ", " + Numbers.counted(runs, "run") + " until agreement or "
-                + LossTrial.LIMIT_SECONDS + " s; ACKs and probes count; 95 % CI";
-        return rows(key, title, ofSize)
-                .with(
-                        Column.numbers("", "agreement", "%"),
-                        result -> cell(result.agreement(), share -> share == 100 ? "100" : Numbers.fixed(share, 1)))
+    /** Both sides of the trade in 80 columns, which leave room for only one interval. */
+    private Table summary(List<LossResult> ofSize) {
+        return rows(Fold.NEVER, title(ofSize, "the first agreement, then the whole " + WHOLE_RUN), ofSize)
+                .numbers("", "reached", result -> percent(result.agreement().mean()) + " %")
                 .numbers(
                         "",
                         "messages",
-                        result -> cell(result.messages(), count -> Numbers.fixed(count, count < 100 ? 1 : 0)))
-                .with(
-                        Column.numbers("", "time", "ms"),
-                        result -> cell(result.millis(), millis -> Numbers.fixed(millis, 0)))
+                        result -> count(result.messages().estimate().mean()))
+                .numbers("", "median", LossReport::median)
+                .with(Column.numbers("", "time agreed", "%"), result -> cell(result.timeAgreed(), LossReport::percent))
+                .numbers(
+                        "",
+                        "messages",
+                        result -> count(result.totalMessages().estimate().mean()))
                 .build();
+    }
+
+    private Table firstAgreement(List<LossResult> ofSize) {
+        return rows("", title(ofSize, "until the first agreement"), ofSize)
+                .with(Column.numbers("", "reached", "%"), result -> cell(result.agreement(), LossReport::percent))
+                .numbers("", "messages", result -> cell(result.messages(), LossReport::count))
+                .numbers("", "median time", LossReport::median)
+                .build();
+    }
+
+    private Table wholeRun(List<LossResult> ofSize) {
+        return rows("", title(ofSize, "the whole " + WHOLE_RUN), ofSize)
+                .with(Column.numbers("", "time agreed", "%"), result -> cell(result.timeAgreed(), LossReport::percent))
+                .numbers("", "messages", result -> cell(result.totalMessages(), LossReport::count))
+                .build();
+    }
+
+    private String title(List<LossResult> ofSize, String period) {
+        return nodes(ofSize) + ", " + Numbers.counted(runs, "run") + ": " + period + " (95 % CI)";
+    }
+
+    private static String percent(double percent) {
+        return Numbers.fixed(percent, percent >= 99.95 ? 0 : 1);
+    }
+
+    private static String count(double mean) {
+        return Numbers.fixed(mean, mean < 100 ? 1 : 0);
+    }
+
+    private static Value median(LossResult result) {
+        double millis = result.medianMillis();
+        return Double.isNaN(millis)
+                ? Value.NONE
+                : Value.of(millis < 1000 ? Numbers.fixed(millis, 0) + " ms" : Numbers.fixed(millis / 1000, 1) + " s");
     }
 
     private static Table.Columns<LossResult> rows(String key, String title, List<LossResult> ofSize) {
@@ -161,7 +255,8 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private static Table messagesByKind(List<LossResult> ofSize) {
-        return withKinds(rows("", nodes(ofSize) + ": mean number of messages by kind", ofSize))
+        return withKinds(rows(
+                        "", nodes(ofSize) + ": mean number of messages until the first agreement, by kind", ofSize))
                 .build();
     }
 
@@ -184,7 +279,18 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         addEstimate(
                 table, "messages", "messages", "", result -> result.messages().estimate());
         addEstimate(table, "millis", "time", "ms", result -> result.millis().estimate());
-        return withKinds(table).build();
+        withKinds(table)
+                .with(
+                        Column.numbers("medianMillis", "median time", "ms"),
+                        result -> Value.of(result.medianMillis(), 3));
+        addEstimate(table, "timeAgreedPercent", "time agreed", "%", LossResult::timeAgreed);
+        addEstimate(
+                table,
+                "totalMessages",
+                "total messages",
+                "",
+                result -> result.totalMessages().estimate());
+        return table.build();
     }
 
     private static void addEstimate(
@@ -205,17 +311,18 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 "notes",
                 "Notes",
                 ImmutableList.of(
-                        "All algorithms get the same live nodes, starter and seeds. Chang–Roberts cannot skip a node, so its ring is already closed without the crashed leader.",
+                        "The leader has crashed. All algorithms get the same live nodes, starter and seeds. Chang–Roberts cannot skip a node, so its ring is already closed without the crashed leader.",
                         "A message takes " + LossTrial.LATENCY_MILLIS + " ms. Bully and ring wait "
                                 + LossTrial.ANSWER_MILLIS + " ms for an answer, and repeat an election after "
                                 + LossTrial.REPEAT_SECONDS
                                 + " s without a result. With probes, a node checks its leader after each pause of "
                                 + LossTrial.PROBE_SECONDS + " s, and starts an election if no answer arrives.",
-                        "Counting ends when all live nodes follow the same live leader and no message is on its way, or else after "
-                                + LossTrial.LIMIT_SECONDS
-                                + " s. Later probes, and the false alarms that they may cause, are not counted.",
+                        "The conclusions hold for these times. To try others, sweep the scenario " + LossTrial.SCENARIO
+                                + ".",
+                        "The first agreement is reached when all live nodes follow the same live leader and no message is on its way. The run then goes on until "
+                                + WHOLE_RUN + " have passed, because a lost probe can end the agreement.",
                         "Every message counts when it is sent, even if it is lost or goes to the crashed leader. Unlike in the textbooks, acknowledgements (ACKs), probes and their answers count too.",
-                        "The messages are the mean of all runs. The time to agreement is the mean of the runs that have agreed.",
+                        "The messages are the mean of all runs. The time to agreement is the median of the runs that have agreed.",
                         "Parentheses contain 95 % intervals. A mean has none if all runs have the same value. If it says 'few runs', add seeds with --seeds."));
     }
 }

@@ -2,15 +2,18 @@ package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.advice.SeededTrials;
-import dsim.algorithms.election.AgreementWatch;
+import dsim.algorithms.election.AgreementShare;
 import dsim.algorithms.election.ElectionCost;
+import dsim.algorithms.election.FirstElection;
 import dsim.check.Measurement;
 import dsim.random.Seed;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An election on a lossy network: the leader has crashed, and one live node starts.
@@ -20,6 +23,9 @@ import java.util.Optional;
  */
 record LossTrial(Contender contender, int live, double loss, Starter starter) {
 
+    static final String SCENARIO = "election-under-loss";
+
+    // The values of that scenario, which the report quotes.
     static final int LATENCY_MILLIS = 1;
     static final int ANSWER_MILLIS = 10;
     static final int PROBE_SECONDS = 1;
@@ -32,50 +38,75 @@ record LossTrial(Contender contender, int live, double loss, Starter starter) {
     /**
      * The result of one seed.
      *
-     * @param time the time to agreement; empty if the run has ended without agreement
-     * @param election the messages that the formulas count
-     * @param probes the probes and their answers
+     * @param millis the time to the first agreement; empty if the run has ended without agreement
+     * @param messages the messages until the first agreement
+     * @param probes the probes and their answers among these messages
+     * @param agreedShare the share of the whole run in which the nodes agree
+     * @param totalMessages the messages of the whole run
      */
-    record Run(Optional<Duration> time, double election, double acks, double probes) {
+    record Run(
+            LossTrial trial,
+            Seed seed,
+            Optional<Double> millis,
+            double messages,
+            double acks,
+            double probes,
+            double agreedShare,
+            double totalMessages) {
 
-        double messages() {
-            return election + acks + probes;
+        /** The messages until the first agreement that the formulas count. */
+        double election() {
+            return messages - acks - probes;
+        }
+
+        /** The arguments of dsim that repeat this run, with a check that fails if the nodes do not agree at its end. */
+        String[] arguments() {
+            return Stream.concat(
+                            Stream.of("run", SCENARIO, "--seed", seed.toString()),
+                            trial.overrides("[{finally: leader-agreed}]").stream()
+                                    .flatMap(value -> Stream.of("--set", value)))
+                    .toArray(String[]::new);
         }
     }
 
-    ImmutableList<Run> run(List<Seed> seeds, SeededTrials trials) {
-        SeededTrials.Prepared scenario = trials.prepare(scenario());
-        ImmutableList.Builder<Run> runs = ImmutableList.builder();
-        for (Seed seed : seeds) {
-            AgreementWatch watch = new AgreementWatch();
-            Measurement messages = scenario.measure("election.messages", seed, watch);
-            Map<String, Double> parts = messages.parts();
-            runs.add(new Run(
-                    watch.timeToAgreement(),
-                    messages.value().orElseThrow(),
-                    parts.getOrDefault(ElectionCost.ACK, 0.0),
-                    parts.getOrDefault("PROBE", 0.0) + parts.getOrDefault("PROBE-ANSWER", 0.0)));
-        }
-        return runs.build();
+    /** Reads the scenario without its check, since a failed election is a result here. The function runs it with a seed. */
+    Function<Seed, Run> prepare(SeededTrials trials) {
+        SeededTrials.Prepared scenario = trials.prepare(SCENARIO, overrides("[]"));
+        return seed -> run(seed, scenario.measure(seed));
     }
 
-    private String scenario() {
-        return "stop: {at: " + LIMIT_SECONDS + "s, max-events: 1000000000}\n"
-                + "network: {latency: " + LATENCY_MILLIS + "ms, order: any, loss: "
-                + percent().toPlainString() + "%}\n"
-                + "workload: [{at: 2us, do: elect, node: p" + (starter == Starter.LOWEST ? 1 : live) + "}]\n"
-                + nodesWithoutLeader();
+    private Run run(Seed seed, Map<String, Measurement> metrics) {
+        Map<String, Double> first =
+                Objects.requireNonNull(metrics.get(FirstElection.NAME)).parts();
+        return new Run(
+                this,
+                seed,
+                Optional.ofNullable(first.get(FirstElection.MILLIS)),
+                value(metrics, FirstElection.NAME),
+                first.getOrDefault(ElectionCost.ACK, 0.0),
+                first.getOrDefault("PROBE", 0.0) + first.getOrDefault("PROBE-ANSWER", 0.0),
+                value(metrics, AgreementShare.NAME),
+                value(metrics, "messages.sent"));
     }
 
-    private String nodesWithoutLeader() {
-        String group = "nodes: {p: {run: " + contender.run() + ", count: ";
-        if (contender.detection() == Contender.Detection.NONE) {
-            return group + live + ", params: {initial-leader: none, elect-on-start: false}}}\n";
+    private static double value(Map<String, Measurement> metrics, String name) {
+        return Objects.requireNonNull(metrics.get(name), name).value().orElseThrow();
+    }
+
+    private ImmutableList<String> overrides(String checks) {
+        ImmutableList.Builder<String> values = ImmutableList.builder();
+        values.add("network.loss=" + percent().toPlainString() + "%", "nodes.p.run=" + contender.run());
+        values.addAll(
+                switch (contender.detection()) {
+                    case NONE ->
+                        List.of("nodes.p.count=" + live, "nodes.p.params={elect-on-start: false}", "faults=[]");
+                    case TIMEOUTS -> List.of("nodes.p.count=" + (live + 1), "nodes.p.params.probe-every=never");
+                    case PROBES -> List.of("nodes.p.count=" + (live + 1));
+                });
+        if (starter == Starter.HIGHEST) {
+            values.add("workload[0].node=p" + live);
         }
-        return group + (live + 1) + ", params: {initial-leader: highest, answer-within: " + ANSWER_MILLIS
-                + "ms, coordinator-within: " + REPEAT_SECONDS
-                + "s, probe-every: " + (contender.hasProbes() ? PROBE_SECONDS + "s" : "never") + "}}}\n"
-                + "faults: [{at: 1us, crash: leader}]\n";
+        return values.add("expect=" + checks).build();
     }
 
     /** The loss in percent, without the rounding errors of a multiplication. */

@@ -13,11 +13,15 @@ import dsim.reports.stats.Summary;
 record RunMean(Estimate estimate, double least, double most) {
 
     static RunMean of(double[] values) {
+        return of(values, MeanInterval.Kind.AMOUNT);
+    }
+
+    static RunMean of(double[] values, MeanInterval.Kind kind) {
         if (values.length == 0) {
             return new RunMean(new Estimate(Double.NaN, Double.NaN, Double.NaN), Double.NaN, Double.NaN);
         }
         Summary runs = Summary.of(values);
-        Estimate estimate = MeanInterval.of(runs, MeanInterval.Kind.AMOUNT).estimate();
+        Estimate estimate = MeanInterval.of(runs, kind).estimate();
         return Double.isNaN(estimate.low())
                 ? new RunMean(estimate, runs.min(), runs.max())
                 : new RunMean(estimate, estimate.low(), estimate.high());
@@ -26,5 +30,10 @@ record RunMean(Estimate estimate, double least, double most) {
     /** Whether the runs differ, but are too few for an interval. */
     boolean needsMoreSeeds() {
         return Double.isNaN(estimate.low()) && least < most;
+    }
+
+    /** Whether the whole interval lies below the interval of another mean. */
+    boolean isClearlyBelow(RunMean other) {
+        return most < other.least;
     }
 }

@@ -3,6 +3,7 @@ package dsim.scenarios.cli.console;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.ProgressListener;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Shows the progress of work of known size: on a terminal in one status line, otherwise with a line for each tenth.
@@ -16,6 +17,7 @@ public final class Percent implements AutoCloseable {
     private final StatusLine line;
     private long done;
     private long tenthsReported;
+    private Optional<TimeLeft> timeLeft = Optional.empty();
 
     /**
      * Starts at zero.
@@ -30,6 +32,12 @@ public final class Percent implements AutoCloseable {
         this.line = new StatusLine(console, Duration.ofMillis(250));
     }
 
+    /** Also shows how long the rest will take, for work with a steady pace. */
+    public synchronized Percent withTimeLeft() {
+        timeLeft = Optional.of(new TimeLeft(console.clock()));
+        return this;
+    }
+
     /** Shows the progress of one computation, where {@code all} is 100. Ctrl-C ends the computation. */
     public ProgressListener listener(Interruption interruption) {
         return share -> {
@@ -42,7 +50,7 @@ public final class Percent implements AutoCloseable {
 
     /** Counts a finished unit. */
     public synchronized void step() {
-        step("");
+        step(timeLeft.map(time -> time.text(done + 1, all)).orElse(""));
     }
 
     /** Counts a finished unit and shows a remark. */
@@ -53,7 +61,7 @@ public final class Percent implements AutoCloseable {
             if (line.isDue()) {
                 line.show(text);
             }
-        } else if (10 * done / Math.max(1, all) > tenthsReported) {
+        } else if (timeLeft.map(TimeLeft::takeTurn).orElse(false) || 10 * done / Math.max(1, all) > tenthsReported) {
             tenthsReported = 10 * done / all;
             console.report(text);
         }

@@ -13,6 +13,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
+import dsim.algorithms.election.AgreementShare;
 import dsim.algorithms.election.ElectionMessages;
 import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
@@ -50,6 +51,14 @@ public final class ProgramAlgorithm {
 
     private static final Aggregate<Leaders> LEADERS =
             new Aggregate<>(shared -> new Leaders(shared.groups(ProgramSettings.class)));
+
+    /** The share of the time in which {@code leader-agreed} holds. Like that check, it also covers the actors that elect with the programs. */
+    public static final MetricDefinition AGREEMENT = AgreementShare.definition(shared -> {
+        Leaders leaders = shared.of(LEADERS);
+        Condition agreed = LeaderChecks.agreed(
+                leaders, shared.groups(ProgramSettings.class).get(0).config().edition());
+        return new AgreementShare(() -> leaders.voters() > 0, agreed::holds);
+    });
 
     public static final Algorithm<ProgramSettings, Payload, Void> ALGORITHM =
             Algorithm.<ProgramSettings, Payload, Void>named(
@@ -164,6 +173,7 @@ public final class ProgramAlgorithm {
                             MetricDefinition.Unit.COUNT,
                             "election messages by type; those to dead nodes separately",
                             () -> new ElectionMessages(GroupMessage.COUNTED, ImmutableMap.of()))
+                    .metric(AGREEMENT)
                     .with(builder -> ProgramOverlay.METRICS.forEach(builder::metric))
                     .appearances(ProgramAppearances::new)
                     .narrator(new Sentences()
