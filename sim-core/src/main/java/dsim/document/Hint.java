@@ -16,6 +16,9 @@ public sealed interface Hint extends Section {
     /** A live command had a result before it lost its partner, so its answer is shown despite the failure. */
     record EarlierResult() implements Hint {}
 
+    /** The short answer fills the screen, so only the whole report shows the next commands. */
+    record NextOnlyInDetails() implements Hint {}
+
     @Override
     default String key() {
         return "";

@@ -8,6 +8,7 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
@@ -149,8 +150,12 @@ public final class TextPrinter {
                 && (!verdict.isEmpty() || !isBrief && !document.summary().isEmpty())) {
             ending.rows(verdict, margin, PlainText.wrapped(document.summary(), style.width() - margin));
         }
-        ending.rows(
-                "next", margin, document.next().stream().map(Command::toString).toList());
+        if (!isBrief || !document.sections().contains(new Hint.NextOnlyInDetails())) {
+            ending.rows(
+                    "next",
+                    margin,
+                    document.next().stream().map(Command::toString).toList());
+        }
         ending.rows("more", margin, more);
         return style.hasColour() && !verdict.isEmpty()
                 ? ending.toString().replaceFirst(verdict, coloured(verdict, document.status()))

@@ -27,6 +27,7 @@ final class Glossary {
             .put("chord", "a distributed hash table on a ring")
             .put("clocks", "clocks that follow a time server, and their errors")
             .put("cristian", "an exercise on clocks that follow a time server")
+            .put("election", "whether an agreement on a leader lasts if messages are lost")
             .put("gcd", "greetings and elections at a Group Coordinator Daemon")
             .put("gossip", "an overlay that spreads messages and detects crashes")
             .put("raft", "a replicated log with an elected leader")

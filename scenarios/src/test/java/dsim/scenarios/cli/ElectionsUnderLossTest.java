@@ -154,13 +154,36 @@ class ElectionsUnderLossTest {
 
     @Test
     void quotesTheTimesOfTheShippedScenario() {
-        String file = Shell.in(directory).run("show", "election-under-loss").out();
+        String file = Shell.in(directory)
+                .run("explain", "election-under-loss", "--details")
+                .out();
         String notes = json("--loss 0% --sizes 2 --seeds 1").get("notes").toString();
 
         for (String key : List.of("stop: .at", "latency", "answer-within", "coordinator-within", "probe-every")) {
             Matcher time = Pattern.compile(key + ": (\\d+)(m?s)").matcher(file);
             assertTrue(time.find() && notes.contains(" " + time.group(1) + " " + time.group(2)), key);
         }
+    }
+
+    @Test
+    void namesARunThatFailsOnlyBecauseOfTheLoss() {
+        String command =
+                json("--loss 20% --sizes 4 --seeds 1..10").get("next").get(0).asString();
+        List<String> words = Pattern.compile("'[^']*'|\\S+")
+                .matcher(command)
+                .results()
+                .skip(1)
+                .map(word -> word.group().replace("'", ""))
+                .toList();
+
+        assertEquals(1, Shell.in(directory).run(words.toArray(String[]::new)).exitCode());
+        assertEquals(
+                0,
+                Shell.in(directory)
+                        .run(words.stream()
+                                .map(word -> word.replace("20%", "0%"))
+                                .toArray(String[]::new))
+                        .exitCode());
     }
 
     @Test

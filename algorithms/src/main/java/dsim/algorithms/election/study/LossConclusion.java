@@ -25,7 +25,7 @@ record LossConclusion(List<LossResult> rivals) {
             return with.timeAgreed().mean() - without.timeAgreed().mean();
         }
 
-        /** The pause between probes is part of the sentence, because another pause can reverse the effect. */
+        /** The pause between probes is part of the sentence, because the effect and its cost depend on it. */
         String sentence() {
             String time = without.name() + "'s time in agreement";
             String change = " from " + percent(without) + " to " + percent(with);

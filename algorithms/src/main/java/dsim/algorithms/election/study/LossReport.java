@@ -10,6 +10,7 @@ import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
@@ -37,6 +38,9 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     /** With more rows, a screen of 24 lines has room for only two lines of the conclusion. */
     private static final int FEW_ROWS = 10;
+
+    /** With more rows, the screen has no room for the command of a failed run, which takes three lines. */
+    private static final int ROWS_BESIDE_COMMAND = 5;
 
     private static final String WHOLE_RUN = LossTrial.LIMIT_SECONDS + " s";
 
@@ -75,6 +79,9 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 Facts.of("", "", new Facts.Fact("starter", "", starterWord())),
                 notes(),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
+        if (results.size() > ROWS_BESIDE_COMMAND) {
+            sections.add(new Hint.NextOnlyInDetails());
+        }
         return new Document(
                 "Elections under loss: the " + starterWord() + " live node starts, which is Bully's "
                         + (starter == Starter.LOWEST ? "worst" : "best") + " case",
