@@ -22,6 +22,7 @@ import java.util.Optional;
 public final class ModeScenario {
 
     private final AlgorithmRegistry registry;
+    private final ResourceLoader files;
     private final String name;
     private final String yaml;
     private final Tree.Mapping groups;
@@ -31,12 +32,14 @@ public final class ModeScenario {
     /**
      * Creates the scenario of a mode.
      *
+     * @param files loads the files that parameters name
      * @param yaml a scenario file without {@code seed} and {@code stop}
      * @param algorithm the one whose first group is the main group
      * @throws IllegalArgumentException if no group runs the algorithm
      */
-    public ModeScenario(AlgorithmRegistry registry, String name, String yaml, String algorithm) {
+    public ModeScenario(AlgorithmRegistry registry, ResourceLoader files, String name, String yaml, String algorithm) {
         this.registry = registry;
+        this.files = files;
         this.name = name;
         this.yaml = yaml;
         this.groups = YamlText.read(Source.java(name, yaml), new Diagnostics())
@@ -110,7 +113,7 @@ public final class ModeScenario {
                 .live(ImmutableMap.of())
                 .read(
                         file,
-                        ResourceLoader.only(file, yaml.getBytes(StandardCharsets.UTF_8)),
+                        wanted -> wanted.equals(file) ? yaml.getBytes(StandardCharsets.UTF_8) : files.read(wanted),
                         new Overrides(
                                 ImmutableList.copyOf(overrides),
                                 Optional.of(Long.toUnsignedString(seed)),

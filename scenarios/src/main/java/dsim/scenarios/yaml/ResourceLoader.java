@@ -5,6 +5,8 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -45,15 +47,21 @@ public interface ResourceLoader {
 
     /** As {@link #folder(Path, ImmutableMap)}, and reports each file that is read. */
     static ResourceLoader folder(Path folder, ImmutableMap<String, byte[]> given, Consumer<Path> onRead) {
+        Map<String, byte[]> kept = new HashMap<>(given);
         return new ResourceLoader() {
             @Override
-            public byte[] read(String name) throws IOException {
-                byte[] bytes = given.get(name);
+            public synchronized byte[] read(String name) throws IOException {
+                byte[] bytes = kept.get(name);
                 if (bytes != null) {
                     return bytes.clone();
                 }
-                onRead.accept(folder.resolve(name));
-                return FileBytes.upTo(MOST_BYTES + 1, folder.resolve(name));
+                Path file = folder.resolve(name);
+                onRead.accept(file);
+                bytes = FileBytes.upTo(MOST_BYTES + 1, file);
+                if (!Files.isRegularFile(file)) { // a pipe can be read only once
+                    kept.put(name, bytes.clone());
+                }
+                return bytes;
             }
 
             @Override

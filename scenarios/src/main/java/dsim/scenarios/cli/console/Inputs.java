@@ -1,18 +1,22 @@
 package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.yaml.ResourceLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The inputs of a command: its arguments, and the files that it has read. No output may replace one of these files. */
 public final class Inputs {
 
     private ImmutableList<String> arguments = ImmutableList.of();
-    private final List<Path> read = new ArrayList<>();
+    private final Set<Path> read = ConcurrentHashMap.newKeySet();
+    private final Map<Path, ResourceLoader> loaders = new ConcurrentHashMap<>();
 
     /** Notes the arguments of the command. */
     public void given(ImmutableList<String> words) {
@@ -21,6 +25,12 @@ public final class Inputs {
 
     public ImmutableList<String> arguments() {
         return arguments;
+    }
+
+    /** Loads the files that a scenario names, and notes them as inputs. The command keeps one loader, which remembers what pipes contained. */
+    public ResourceLoader loader(Path directory) {
+        return loaders.computeIfAbsent(
+                directory, any -> ResourceLoader.folder(directory, ImmutableMap.of(), this::read));
     }
 
     /** Notes a file that the command reads. */

@@ -91,7 +91,7 @@ public final class ScenarioSource {
     }
 
     private ParseResult read(String nameOrFile, Overrides overrides, ScenarioReader reader) {
-        ResourceLoader folder = ResourceLoader.folder(console.directory(), ImmutableMap.of(), console.inputs()::read);
+        ResourceLoader folder = console.inputs().loader(console.directory());
         if (console.algorithms().scenarios().has(nameOrFile)) {
             return reader.read(nameOrFile + ".yaml", name -> shippedOrOwn(name, folder), overrides);
         }
@@ -101,7 +101,8 @@ public final class ScenarioSource {
                     nameOrFile,
                     name -> new InputFile(console, name, ResourceLoader.MOST_BYTES >> 20, "expected a scenario")
                             .bytes());
-            ResourceLoader pipe = ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes));
+            ResourceLoader pipe =
+                    ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes), console.inputs()::read);
             return InputFile.parsed(nameOrFile, () -> reader.read(STDIN, pipe, overrides));
         } else if (Files.isDirectory(file)) {
             throw ArgumentHints.ofDirectory(console, nameOrFile, file, scenariosIn(file));
